@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 )
 
@@ -154,7 +155,7 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 	how.Shrink.Announce = func(r *scenarios.Result) {
 		first := r.Violations[0]
 		fmt.Fprintf(a.err, "Seed %d fails, and is being shrunk. Ctrl-C keeps the smallest run so far.\n"+
-			"    %s: %s\n", r.Config.Seed, first.Checker, prose.Shorten(prose.FirstLines(first.Message, 1)))
+			"    %s: %s\n", r.Config.Seed, explain.CheckTitle(first.Checker), prose.Shorten(prose.FirstLines(first.Message, 1)))
 	}
 	how.Shrink.Display = display
 	c, err := how.Run(ctx, f)

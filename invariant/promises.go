@@ -204,7 +204,7 @@ func (p *promise[M, S]) lostState(member sim.NodeID, f failure) string {
 	if !isUp || !starts {
 		return ""
 	}
-	changes := p.engine.Differences(inMemory, onDisk)
+	changes := p.engine.Differences(member, inMemory, onDisk)
 	if len(changes) == 0 {
 		return ""
 	}

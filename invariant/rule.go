@@ -19,7 +19,7 @@ type engine interface {
 	LastNode(server sim.NodeID) sim.Node
 	Life(node int) uint32
 	Describe(value any) string
-	Differences(before, after any) []string
+	Differences(node sim.NodeID, before, after any) []string
 
 	Count(check, what string, n uint64)
 	CountAssertion(name string)

@@ -40,8 +40,8 @@ func (w friendWorld) LastNode(server NodeID) Node { return w.actor(server).lastN
 func (w friendWorld) Describe(value any) string { return describe(value) }
 
 // Differences returns the parts in which two states of a node differ.
-func (w friendWorld) Differences(before, after any) []string {
-	return sketch.Differences(w.nameForSketch, before, after)
+func (w friendWorld) Differences(node NodeID, before, after any) []string {
+	return sketch.Differences(w.nameForSketch, uint64(node), before, after)
 }
 
 // watchMessages reports whether any observer needs to know of messages.

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -234,7 +235,7 @@ func complaintOf(rt *rapid.T, thrown any) string {
 // headline returns the first line of a violation.
 func headline(v checkers.Violation) string {
 	line, _, _ := strings.Cut(v.Message, "\n")
-	return readable(v.Checker + ": " + line)
+	return readable(explain.CheckTitle(v.Checker) + ": " + line)
 }
 
 // describeStuck describes a search in which the executor has given up a run.

@@ -233,10 +233,10 @@ func (c Change) Moves() (by int64, ok bool) {
 }
 
 // Differences returns the parts in which two states of a node differ, each as "term 1 → 0". It needs no recorded run.
-func Differences(names Names, before, after any) (all []string) {
-	r := &NewRecording(names).reader
+func Differences(names Names, node uint64, before, after any) (all []string) {
+	read := func(state any) *Value { return NewRecording(names).reader.state(node, state, nil) }
 	printer := new(Printer)
-	for _, c := range Summary(r.state(1, before, nil), r.state(2, after, nil)) {
+	for _, c := range Summary(read(before), read(after)) {
 		old, now := printer.Change(c)
 		if !c.IsStatistic() {
 			all = append(all, fmt.Sprintf("%s %s → %s", c.Path, cmp.Or(old, "none"), cmp.Or(now, "none")))

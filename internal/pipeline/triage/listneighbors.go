@@ -44,7 +44,7 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 		}
 		addPassing()
 	}
-	neighbors = append(neighbors, l.cutLinks(ctx, s, neighbors)...)
+	neighbors = append(neighbors, l.jointCauses(ctx, s, neighbors)...)
 
 	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
@@ -198,53 +198,4 @@ func overtaken(events []sim.TraceEvent, until time.Duration) (sendings []uint64)
 		}
 	}
 	return sendings
-}
-
-// cutLinks returns a neighbor for each link whose losses are needed together, although none of them is needed alone.
-// The known neighbors say which are.
-func (l listedRun) cutLinks(ctx context.Context, s *scenarios.Scenario, known []explain.Neighbor) (neighbors []explain.Neighbor) {
-	const fewestLosses = 3 // with fewer, one of them is needed or none
-	w := l.result.World
-	for _, losses := range lossesByLink(friend.Of(w).Account().Mishaps) {
-		var sendings []uint64
-		steps, id := slices.Clone(l.steps), l.unusedID()
-		for _, m := range slices.Backward(losses) { // so that those of one step stay in order
-			steps = slices.DeleteFunc(steps, func(s steplist.Step) bool { return s.ID == m.Delivery.ID && s.Do == steplist.Drop })
-			m.Delivery.ID = id
-			id++
-			steps = deliveredAtOnce(steps, m.Delivery)
-			sendings = append(sendings, m.Event)
-		}
-		isKnown := func(n explain.Neighbor) bool { return slices.Contains(sendings, n.Event) }
-		if len(losses) < fewestLosses || slices.ContainsFunc(known, isKnown) {
-			continue
-		}
-		first := losses[0]
-		what := fmt.Sprintf("the losses between %s and %s", w.Name(sim.NodeID(first.Delivery.From)), w.Name(sim.NodeID(first.Delivery.Node)))
-		for _, n := range conduct(ctx, s, l.result, []Experiment{{what, first.Event, l.with(steps)}}) {
-			if n.Passes() {
-				n.Others = sendings
-				neighbors = append(neighbors, n)
-			}
-		}
-	}
-	return neighbors
-}
-
-// lossesByLink groups the lost messages by their two ends, in whichever direction.
-func lossesByLink(mishaps []steplist.Mishap) (groups [][]steplist.Mishap) {
-	index := make(map[[2]int]int)
-	for _, m := range mishaps {
-		if m.Kind != steplist.Loss {
-			continue
-		}
-		link := [2]int{min(m.Delivery.From, m.Delivery.Node), max(m.Delivery.From, m.Delivery.Node)}
-		i, ok := index[link]
-		if !ok {
-			i = len(groups)
-			index[link], groups = i, append(groups, nil)
-		}
-		groups[i] = append(groups[i], m)
-	}
-	return groups
 }

@@ -2,13 +2,16 @@ package triage_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"seedbed.example/examples/flaws"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -102,4 +105,14 @@ func TestOvertakenMessageIsACause(t *testing.T) {
 		return
 	}
 	t.Error("no seed fails")
+}
+
+func TestLossesToSeveralPeersAreTestedTogether(t *testing.T) {
+	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "threepc-timeout" })
+	s := scenarios.New("threepc", flaws.All[i].Flawed)
+	plan := faults.Plan{{For: time.Second, Fault: faults.Loss{Rate: choice.Always, Kinds: []string{"PreCommit", "Outcome"}}}}
+	_, story := listedStory(t, s, scenarios.Config{Plan: plan})
+	if !strings.Contains(story, "the network loses PreCommit from coordinator to a and b") {
+		t.Errorf("got\n%s", story)
+	}
 }

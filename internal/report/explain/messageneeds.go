@@ -130,7 +130,7 @@ func (fr *frame) lossText(lost []*sim.TraceEvent) string {
 	for _, e := range fr.events[lost[0].ID:last.ID] {
 		sentMeanwhile := e.Kind == sim.DeliverEvent && e.Cause > lost[0].ID && fr.event(e.Cause).Cause != lost[0].Cause
 		if sentMeanwhile && isBetween(&e, node) && slices.Contains(peers, otherEnd(&e, node)) {
-			return "the network loses " + fr.messagesText(lost)
+			return fmt.Sprintf("the network loses %s, until %v", fr.messagesText(lost), moment(last.At))
 		}
 	}
 	return fmt.Sprintf("%s is cut off from %s, and %d messages are lost until %v", fr.name(node), fr.names(peers), len(lost), moment(last.At))
@@ -170,6 +170,8 @@ func (fr *frame) messagesText(sendings []*sim.TraceEvent) string {
 		way = fmt.Sprintf("from %s to %s", fr.name(node), fr.names(peers))
 	case !slices.ContainsFunc(sendings, func(e *sim.TraceEvent) bool { return e.Peer.Node() != node }):
 		way = fmt.Sprintf("from %s to %s", fr.names(peers), fr.name(node))
+	case len(peers) > 1:
+		way = fmt.Sprintf("between %s and its peers %s", fr.name(node), fr.names(peers))
 	}
 	if len(kinds) == 1 && len(peers) == len(sendings) {
 		return kinds[0] + " " + way

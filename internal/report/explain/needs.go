@@ -47,7 +47,7 @@ func (fr *frame) addNeeds(neighbors []Neighbor) {
 	var ofMessages []Neighbor
 	outcomes := make(map[string]bool)
 	for _, n := range neighbors {
-		if !n.IsFault() || !n.IsCauseOf(fr.result) {
+		if !n.IsFault() || !n.IsCauseOf(fr.result) || fr.isDetailOfPowerLoss(n, neighbors) {
 			continue
 		}
 		outcomes[outcomeOf(fr.run, n.Result)] = true
@@ -59,6 +59,7 @@ func (fr *frame) addNeeds(neighbors []Neighbor) {
 	}
 	needs = append(needs, fr.needsOfMessages(ofMessages)...)
 	sorted.StableFunc(needs, func(a, b need) int { return cmp.Compare(a.at, b.at) })
+	needs = slices.CompactFunc(needs, func(a, b need) bool { return a.text == b.text && b.lines == nil })
 
 	story := &fr.story.Needs
 	for i, n := range needs {
@@ -69,6 +70,14 @@ func (fr *frame) addNeeds(neighbors []Neighbor) {
 		}
 	}
 	story.Heading = fr.headingOf(len(needs), outcomes, neighbors)
+}
+
+// isDetailOfPowerLoss reports whether a neighbor only changes which sectors survive a loss of power that is needed itself.
+func (fr *frame) isDetailOfPowerLoss(n Neighbor, all []Neighbor) bool {
+	isPowerLoss := func(other Neighbor) bool {
+		return other.Event != 0 && fr.event(other.Event).Name == "powerloss" && other.IsCauseOf(fr.result)
+	}
+	return strings.HasPrefix(n.Without, crashChoice) && slices.ContainsFunc(all, isPowerLoss)
 }
 
 func withLabel(mark, label string) string {

@@ -43,6 +43,9 @@ func WithoutPacing(plan faults.Plan) faults.Plan {
 	return slices.DeleteFunc(slices.Clone(plan), IsPacing)
 }
 
+// crashChoice begins the words for a choice of what a crash does to a file.
+const crashChoice = "the way in which a crash loses or tears a write that was not synced"
+
 // NameChoice returns words for the effect of a choice that fit [Neighbor.Without].
 func NameChoice(r *scenarios.Result, key choice.Key) string {
 	nth := prose.Ordinal(int(key.Index) + 1)
@@ -55,7 +58,7 @@ func NameChoice(r *scenarios.Result, key choice.Key) string {
 	case key.Domain == "disk latency":
 		return fmt.Sprintf("the extra latency of the %s call of the disk (%s)", nth, key.Subject)
 	case key.Domain == "disk crash" || strings.HasPrefix(key.Domain, "disk torn"):
-		return fmt.Sprintf("the way in which a crash loses or tears a write that was not synced (%s)", key.Subject)
+		return fmt.Sprintf("%s (%s)", crashChoice, key.Subject)
 	case !ok:
 		return fmt.Sprintf("the choice “%s” for %s, #%d", key.Domain, key.Subject, key.Index)
 	}

@@ -1,0 +1,96 @@
+package triage
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/scenarios"
+	"seedbed.example/sim"
+)
+
+// jointCauses returns neighbors for messages whose faults are needed together, although none of them is needed alone. One
+// heartbeat that arrives does not end a partition, for example. The known neighbors say which faults are needed alone.
+func (l listedRun) jointCauses(ctx context.Context, s *scenarios.Scenario, known []explain.Neighbor) (found []explain.Neighbor) {
+	const fewestLosses = 3 // of a link that counts as cut
+	w := l.result.World
+	mishaps := slices.DeleteFunc(slices.Clone(friend.Of(w).Account().Mishaps), func(m steplist.Mishap) bool {
+		return m.Kind == steplist.Duplicate
+	})
+	for _, losses := range lossesByLink(mishaps) {
+		if len(losses) < fewestLosses || isAnyKnown(losses, known) {
+			continue
+		}
+		link := losses[0].Delivery
+		what := fmt.Sprintf("the losses between %s and %s", w.Name(sim.NodeID(link.From)), w.Name(sim.NodeID(link.Node)))
+		found = append(found, l.passesWithout(ctx, s, what, losses)...)
+	}
+	if len(found) > 0 || slices.ContainsFunc(known, explain.Neighbor.Passes) {
+		return found
+	}
+
+	// Nothing explains the failure yet. A node may have to be cut off from any of its peers, or any node from the others.
+	for _, node := range w.Servers() {
+		ofNode := slices.DeleteFunc(slices.Clone(mishaps), func(m steplist.Mishap) bool {
+			return m.Delivery.From != int(node) && m.Delivery.Node != int(node)
+		})
+		found = l.passesWithout(ctx, s, "the lost and late messages of "+w.Name(node), ofNode)
+		if found != nil {
+			return found
+		}
+	}
+	return l.passesWithout(ctx, s, "the lost and late messages", mishaps)
+}
+
+func isAnyKnown(mishaps []steplist.Mishap, known []explain.Neighbor) bool {
+	return slices.ContainsFunc(mishaps, func(m steplist.Mishap) bool {
+		return slices.ContainsFunc(known, func(n explain.Neighbor) bool { return n.Event == m.Event })
+	})
+}
+
+// passesWithout returns a neighbor in which several messages arrive in time, if that passes.
+func (l listedRun) passesWithout(ctx context.Context, s *scenarios.Scenario, what string, mishaps []steplist.Mishap) []explain.Neighbor {
+	if len(mishaps) < 2 { // a single one has been tested
+		return nil
+	}
+	var sendings []uint64
+	steps, id := slices.Clone(l.steps), l.unusedID()
+	for _, m := range slices.Backward(mishaps) { // so that the messages of one step stay in order
+		isLate := func(s steplist.Step) bool { return s.ID == m.Delivery.ID }
+		if slices.ContainsFunc(l.steps, isLate) {
+			steps = slices.DeleteFunc(steps, isLate)
+		} else { // the deliveries that a list lacks all have the same ID
+			m.Delivery.ID = id
+			id++
+		}
+		steps = deliveredAtOnce(steps, m.Delivery)
+		sendings = append(sendings, m.Event)
+	}
+	neighbors := conduct(ctx, s, l.result, []Experiment{{what, mishaps[0].Event, l.with(steps)}})
+	if len(neighbors) == 0 || !neighbors[0].Passes() {
+		return nil
+	}
+	neighbors[0].Others = sendings
+	return neighbors
+}
+
+// lossesByLink groups the lost messages by their two ends, in whichever direction.
+func lossesByLink(mishaps []steplist.Mishap) (groups [][]steplist.Mishap) {
+	index := make(map[[2]int]int)
+	for _, m := range mishaps {
+		if m.Kind != steplist.Loss {
+			continue
+		}
+		link := [2]int{min(m.Delivery.From, m.Delivery.Node), max(m.Delivery.From, m.Delivery.Node)}
+		i, ok := index[link]
+		if !ok {
+			i = len(groups)
+			index[link], groups = i, append(groups, nil)
+		}
+		groups[i] = append(groups[i], m)
+	}
+	return groups
+}
