@@ -32,7 +32,7 @@ func TestEachRuleFindsItsBugWithoutAFault(t *testing.T) {
 		"missing write": {bug{noWrite: true}, durable, "if it lost power now"},
 		"early commit":  {bug{noQuorum: true}, majority, "at most 1 of the 3 members keep what that promises: b lacks it; c lacks it"},
 		"volatile copy": {bug{noSync: true}, majority, "a would restart without it if it lost power now"},
-		"local answer":  {bug{noQuorum: true}, roundTrip, "depends on 1 server that had heard of its operation, and a quorum is 2"},
+		"local answer":  {bug{noQuorum: true}, roundTrip, "after a round trip to only 1 server, and a quorum is 2"},
 	} {
 		t.Run(name, func(t *testing.T) { mustViolate(t, run(t, toy(c.bug, c.declare), noFaults), c.words) })
 	}

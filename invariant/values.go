@@ -119,7 +119,7 @@ func RoundTrip(w *sim.World, servers int) {
 	r.engine.AtAnswers(func(client sim.NodeID, reached int) {
 		r.count()
 		if reached < servers {
-			r.violate("the answer to %s depends on %s that had heard of its operation, and a quorum is %d",
+			r.violate("%s gets an answer after a round trip to only %s, and a quorum is %d",
 				w.Name(client), prose.Count(reached, "server"), servers)
 		}
 	})

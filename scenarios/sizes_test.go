@@ -175,7 +175,7 @@ func TestRunsThatDamageAWriteAreCounted(t *testing.T) {
 		}
 		return all.Summary()
 	}
-	const none = "; no write was torn or lost by a fault, so torn records were not tested"
+	const none = "; no injected crash tore or lost a write, so torn records were not tested"
 	got := summary()
 	if !strings.HasSuffix(got, " tore or lost a write") {
 		t.Errorf("got %q, want runs that damaged a write", got)

@@ -126,6 +126,9 @@ func size(c *triage.Case) string {
 		fault = "random fault"
 	}
 	before := prose.Count(s.Before.Faults, fault) + " and " + prose.Count(s.Before.Operations, "operation")
+	if s.Before.Operations == 0 && c.Result.Config.Steps != nil { // the clients record none, although they may do much
+		before = prose.Count(s.Before.Faults, fault)
+	}
 	late := ""
 	if s.Late {
 		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."

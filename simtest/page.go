@@ -27,7 +27,7 @@ func (p *property) page(t testing.TB, r recorded, repro string) string {
 		return "add --html FILE to that command, to get one that draws the failure"
 	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
-		return "add -artifacts to that command of go test, to get one that draws the failure"
+		return "for an HTML diagram of this run, add -artifacts to the command \"Run again\""
 	}
 	name := filepath.Base(savedDir(p.test)) + "-" + strings.TrimSuffix(filepath.Base(repro), ".repro.json") + ".html"
 	path := filepath.Join(t.ArtifactDir(), name)

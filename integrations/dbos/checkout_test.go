@@ -64,7 +64,7 @@ func TestReportOfAnUnfinishedShrink(t *testing.T) {
 	}
 	report := explain.Run(recorded).String()
 	t.Log(report)
-	if !strings.Contains(report, "just after its commit: the client does not learn of it") {
+	if !strings.Contains(report, "just after its commit, which has succeeded but is never acknowledged") {
 		t.Error("the report lacks the commit whose answer is lost")
 	}
 	file, err := os.Stat(failure.Path)

@@ -78,7 +78,7 @@ func TestReportLeadsWithWhyAProgramExits(t *testing.T) {
 		}
 	})
 	equal(t, []string{explain.Cause(result, neighbors...), explain.Cause(result)},
-		"store has not stayed up since 1.001s: log corrupt (exit status 1)", "")
+		"store has exited again and again since 1.001s: log corrupt (exit status 1)", "")
 	e := explain.Run(result, neighbors...)
 	text := explain.Lead(result, neighbors...) + e.Headline + e.Story()
 	if strings.Count(text, "exit status 1") != 1 || strings.Count(text, "log corrupt") != 1 {

@@ -79,7 +79,7 @@ func TestOfferedFaultIsDrawnShrunkSavedAndNamed(t *testing.T) {
 	replayed := mustRun(t, s, config)
 	mustEnd(t, replayed, "duplicate")
 	report := explain.Run(replayed, triage.Neighbors(t.Context(), s, replayed)...).String()
-	contains(t, report, `api gets the fault that it offers: "`+doneButFailed+`"`, "[cause F1]")
+	contains(t, report, `api gets the fault that it offers: "`+doneButFailed+`"`, "[needed fault F1]")
 	mustEnd(t, mustRun(t, appendsAgain(true), config), "holds")
 }
 

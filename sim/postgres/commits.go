@@ -50,7 +50,7 @@ func (n *node) committed(s *session, writes pgserver.Writes) {
 	f := s.losing
 	if f != nil {
 		s.losing = nil
-		n.lose(s, f, "after its commit: the client does not learn of it")
+		n.lose(s, f, "after its commit, which has succeeded but is never acknowledged")
 	}
 	n.checkInvariants()
 	n.env.Point(friend.DatabasePoints[1])

@@ -64,7 +64,7 @@ func (d *Database) cutOff() {
 			s.backend.Proceed()
 			d.log.flush()
 			if s.transcript != nil {
-				d.note(s, true, true, pgwire.Remark("has its commit on the disk when the server ends: the client does not learn of it"))
+				d.note(s, true, true, pgwire.Remark("has its commit on the disk when the server ends, but it is never acknowledged"))
 				s.transaction = nil
 			}
 		}

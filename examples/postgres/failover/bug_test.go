@@ -9,7 +9,7 @@ import (
 	"seedbed.example/simtest"
 )
 
-var report = regexp.MustCompile(`(?s)does not serve again.*restarts as a read-only standby[^\n]*cause F1` +
+var report = regexp.MustCompile(`(?s)does not serve again.*restarts as a read-only standby[^\n]*needed fault F1` +
 	`.*now resolves to the new primary.*on the old primary\): insert into notes [^\n]*SQLSTATE 25006`)
 
 // The search finds the planted bug, and the run that it saves fails in the same way. A report fails its test, so that runs

@@ -100,20 +100,20 @@ func (i Item) Ending() string {
 
 // reworded has what is printed for some values of [Item.What], which can't change because saved hunts have them.
 var reworded = map[string]string{
-	Answers:       "results of other kinds of operations were checked",
+	Answers:       "results of operations other than reads were checked",
 	Done:          "runs reached their goal, Setup.Done",
 	DamagedWrites: "runs had an injected fault that tore or lost a write",
-	CrashedCopies: "restarts after a power failure were tried on copies of disks",
-	FlippedCopies: "restarts were tried on copies of disks with a flipped bit",
+	CrashedCopies: "trial restarts on a copy of a disk, as after a power failure, kept the invariants",
+	FlippedCopies: "trial restarts with a flipped bit on the disk kept the invariants or halted",
 }
 
 var singular = map[string]string{
 	Reads:             "read returned a written value",
-	Answers:           "result of another kind of operation was checked",
+	Answers:           "result of an operation other than a read was checked",
 	Measured:          "operation was measured against objectives",
 	Assertions:        "assertion was evaluated",
-	CrashedCopies:     "restart after a power failure was tried on a copy of a disk",
-	FlippedCopies:     "restart was tried on a copy of a disk with a flipped bit",
+	CrashedCopies:     "trial restart on a copy of a disk, as after a power failure, kept the invariants",
+	FlippedCopies:     "trial restart with a flipped bit on the disk kept the invariants or halted",
 	Commits:           "commit was checked",
 	Comparisons:       "report of a replica was compared",
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
@@ -147,14 +147,16 @@ const unsimulated = ", which is not simulated"
 // String returns a clause such as "1,204 reads returned a written value (980 after a fault, 310 after a restart)".
 func (i Item) String() string {
 	what := cmp.Or(reworded[i.What], i.What)
+	rest, isRest := strings.CutPrefix(i.What, rested)
+	if isRest {
+		what = "runs idled for " + rest + " before the final check, to catch late effects"
+	}
 	if i.Count == 1 {
 		what = cmp.Or(singular[i.What], what)
 		if strings.HasSuffix(what, unsimulated) {
 			what = strings.Replace(what, "runs", "run", 1)
 		}
-		if strings.HasPrefix(what, rested) {
-			what = strings.Replace(what, "runs were", "run was", 1)
-		}
+		what = strings.Replace(what, "runs idled", "run idled", 1)
 		if i.Ending() != "" {
 			what = strings.Replace(what, "things were", "thing was", 1)
 		}
@@ -320,7 +322,7 @@ func (e *Evidence) Summary() string {
 	for _, item := range e.Items {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
-			damaged = append(damaged, "no write was torn or lost by a fault, so torn records were not tested")
+			damaged = append(damaged, "no injected crash tore or lost a write, so torn records were not tested")
 		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.What == InvariantRuns, item.countsUses(): // which are only for the judge
 		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())

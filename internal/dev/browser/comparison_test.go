@@ -36,7 +36,7 @@ func TestPageSwitchesBetweenAFailureAndItsNeighbors(t *testing.T) {
 
 	tab := openRun(t, savePage(t, text.String()))
 	tab.shows("header", "Violated", "The failure", "Without the crash of a at 1s", "Without the crash of b at 1s")
-	tab.shows(".story", "a crashes cause F1")
+	tab.shows(".story", "a crashes needed fault F1")
 	tab.click("[data-run='2']")
 	tab.shows("header", "Holds")
 	tab.holds("viewer.run.spans.filter(s => s.kind === 'down' && s.began === 1e9).map(s => s.node).join() === '1'")

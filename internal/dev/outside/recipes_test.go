@@ -16,8 +16,8 @@ import (
 var quickRecipes = []recipe{
 	{"seedbed view claim:*", viewsPage(1, "Reproduced: the run is the same as the saved one")},
 	{"seedbed view claim:* --correct", viewsPage(0, "Without injected bug .* this run holds")},
-	{"seedbed replay claim:* --explain", exits(1, "cause F1")},
-	{"seedbed replay FILE --explain", withFailure(exits(1, "cause F1"))},
+	{"seedbed replay claim:* --explain", exits(1, "needed fault F1")},
+	{"seedbed replay FILE --explain", withFailure(exits(1, "needed fault F1"))},
 	{"seedbed replay FILE --postmortem report.md", withFailure(writesPostMortem)},
 	{"seedbed replay repros/FILE --postmortem report.md", replacing("repros/", "", withFailure(writesPostMortem))},
 	// losesBroadcast also runs these two with a file of Maelstrom.

@@ -46,7 +46,7 @@ var meanings = map[string]string{
 	"explain explanation.contrasts": "a result for each fault or choice without which the run was repeated",
 	"explain explanation.cut":       "the number of lines for which there was no room",
 	"explain explanation.first":     "the state of each node after its start",
-	"explain explanation.leftOut":   `what else has no line, such as "12 steps without effect"`,
+	"explain explanation.leftOut":   `what else has no line, such as "12 steps that changed nothing"`,
 	"explain explanation.omitted":   "the number of faults that began before the violation and have no line",
 	"coverage.tried":                "the locations at which each fault has happened",
 	"group.count":                   "number of failures, among the failures that were shrunk",

@@ -67,7 +67,7 @@ func listedStory(t *testing.T, s *scenarios.Scenario, config scenarios.Config) (
 func TestPausesOfAListAreTold(t *testing.T) {
 	pause := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Pause{Node: 2}}
 	_, story := watchersFailure(t, faults.Plan{pause}, network.Condition{})
-	for _, want := range []string{"b is paused, so its timer fires", "[cause F1]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
+	for _, want := range []string{"b is paused, so its timer fires", "[needed fault F1]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
 		if !strings.Contains(story, want) || strings.Contains(story, "delay") {
 			t.Errorf("want %q and no delay in\n%s", want, story)
 		}
@@ -89,7 +89,7 @@ func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
 	}
 	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
 	_, story := listedStory(t, scenarios.New(name, flaw.Flawed), repro.Config())
-	for _, want := range []string{"the network delays Put from client 1 to store", "[cause F1]", "set Setup.MaxDelay"} {
+	for _, want := range []string{"the network delays Put from client 1 to store", "[needed fault F1]", "set Setup.MaxDelay"} {
 		if !strings.Contains(story, want) {
 			t.Errorf("want %q in\n%s", want, story)
 		}

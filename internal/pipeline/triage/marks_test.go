@@ -53,7 +53,7 @@ func TestFaultIsToldOnceWhereItHasItsEffect(t *testing.T) {
 			}
 			text := e.Story()
 			once := len(marked) == 1 && !strings.Contains(text, then+" a") && len(e.Conclusions()) == 0
-			if !once || marked[0].At != time.Second || !strings.Contains(text, aim+" [cause F1]") {
+			if !once || marked[0].At != time.Second || !strings.Contains(text, aim+" [needed fault F1]") {
 				t.Errorf("%v:\n%s", entry, text)
 			}
 			if len(e.Contrasts) != 2 || strings.Count(text, "fill the disk of a") != 1 {

@@ -43,7 +43,7 @@ func TestLossesThatAreOnlyNeededTogetherAreOneFault(t *testing.T) {
 	plan := faults.Plan{{Fault: faults.Steady{}}, {For: 2 * time.Second, Fault: faults.Isolate{Node: 2}}}
 	_, story := listedStory(t, s, scenarios.Config{Plan: plan})
 	want := regexp.MustCompile(`^The failure needs this fault\. If it is removed, the test passes\.\n` +
-		`  F1  at 100ms: a is cut off from b, and 5 messages are lost until 500ms \(`)
+		`  F1  from 100ms to 500ms: a is cut off from b, and 5 messages are lost \(`)
 	if !want.MatchString(story) || !strings.Contains(story, "to b (lost)") || strings.Contains(story, "steady") {
 		t.Errorf("got\n%s", story)
 	}

@@ -90,7 +90,7 @@ func TestStoryHasTheLostWriteAndOnlyTestedCauses(t *testing.T) {
 	r := record(t, crashes(500, 2500))
 	story := explain.Run(r, triage.Neighbors(t.Context(), forgetful, r)...).String()
 	for _, want := range []string{
-		"2.5s    server crashes [cause F1]\n",
+		"2.5s    server crashes [needed fault F1]\n",
 		"the crash loses the unsynced write",
 		"500ms    server crashes\n", "500ms    bystander crashes\n", "2.5s    bystander crashes\n",
 	} {

@@ -175,7 +175,7 @@ func lastingExit(r *run, lives []*steps.Life, passing controls) cause {
 	if len(worst) == 1 {
 		return cause{fmt.Sprintf("%s has been down since %v", name, since), words}
 	}
-	return cause{fmt.Sprintf("%s has not stayed up since %v", name, since), words}
+	return cause{fmt.Sprintf("%s has exited again and again since %v", name, since), words}
 }
 
 // exitGist tells the exits of a program apart, which mostly have the same status.

@@ -16,7 +16,7 @@ type Explanation struct {
 	Contrasts []Contrast `json:"contrasts,omitempty"`
 	// Cut is the number of lines for which there was no room.
 	Cut int `json:"cut,omitempty"`
-	// LeftOut counts what else has no line, in phrases such as "12 steps without effect".
+	// LeftOut counts what else has no line, in phrases such as "12 steps that changed nothing".
 	LeftOut []string `json:"leftOut,omitempty"`
 
 	// First has the state of each node after its start, and Last that of the nodes which the violation involves.
@@ -46,7 +46,7 @@ type Line struct {
 	Changes []Change `json:"changes,omitempty"` // of the fields of its node
 	Printed []string `json:"printed,omitempty"` // the lines that its node wrote to the standard output and error
 	Nested  []Line   `json:"nested,omitempty"`  // what happened as a part of it
-	Mark    string   `json:"mark,omitempty"`    // which of the needed faults it has, such as "cause F1"
+	Mark    string   `json:"mark,omitempty"`    // which of the needed faults it has, such as "needed fault F1"
 
 	// The rest is for pages.
 	Brief      string `json:"-"` // the gist of a step, if its server says in its own words what it does

@@ -122,7 +122,7 @@ func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
 		return scenarios.Setup{Span: 2 * time.Second}
 	})
 	expectParts(t, got,
-		`node 1 fires a timer of candidate: logs “starts an election”; sends Ask{Round:3} to node 2`,
+		`node 1 fires a timer from the function candidate: logs “starts an election”; sends Ask{Round:3} to node 2`,
 		`1.001s !! node 2 receives Ask{Round:3} from node 1 (sent in step 2): panics`,
 		`node 2 panicked: no such round`)
 }

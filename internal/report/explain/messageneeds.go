@@ -58,12 +58,17 @@ func (fr *frame) needsOfMessages(neighbors []Neighbor) (needs []need) {
 		}
 	}
 	add := func(events []*sim.TraceEvent, text string) {
-		n := need{text: fmt.Sprintf("at %v: %s", moment(events[0].At), text), at: events[0].At}
+		n := need{at: events[0].At}
 		for _, e := range events {
 			l := cmp.Or(fr.lineOf[e.ID], fr.lineOf[e.Cause])
 			if l != nil { // otherwise its step was folded
 				n.lines = append(n.lines, l)
+				n.at = min(n.at, l.At) // a handler may wait for its disk before it sends
 			}
+		}
+		n.text = fmt.Sprintf("at %v: %s", moment(n.at), text)
+		if len(events) > 1 && events[0].Cause != events[len(events)-1].Cause {
+			n.text = fmt.Sprintf("from %v to %v: %s", moment(n.at), moment(events[len(events)-1].At), text)
 		}
 		needs = append(needs, n)
 	}
@@ -130,10 +135,10 @@ func (fr *frame) lossText(lost []*sim.TraceEvent) string {
 	for _, e := range fr.events[lost[0].ID:last.ID] {
 		sentMeanwhile := e.Kind == sim.DeliverEvent && e.Cause > lost[0].ID && fr.event(e.Cause).Cause != lost[0].Cause
 		if sentMeanwhile && isBetween(&e, node) && slices.Contains(peers, otherEnd(&e, node)) {
-			return fmt.Sprintf("the network loses %s, until %v", fr.messagesText(lost), moment(last.At))
+			return "the network loses " + fr.messagesText(lost)
 		}
 	}
-	return fmt.Sprintf("%s is cut off from %s, and %d messages are lost until %v", fr.name(node), fr.names(peers), len(lost), moment(last.At))
+	return fmt.Sprintf("%s is cut off from %s, and %d messages are lost", fr.name(node), fr.names(peers), len(lost))
 }
 
 // delayText describes slow messages that all have one node at an end.

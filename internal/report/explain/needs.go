@@ -82,9 +82,9 @@ func (fr *frame) isDetailOfPowerLoss(n Neighbor, all []Neighbor) bool {
 
 func withLabel(mark, label string) string {
 	if mark == "" {
-		return "cause " + label
+		return "needed fault " + label
 	}
-	return "causes " + strings.TrimPrefix(strings.TrimPrefix(mark, "causes "), "cause ") + ", " + label
+	return strings.Replace(mark, "fault ", "faults ", 1) + ", " + label
 }
 
 // stepsOf returns the numbers of the steps that have some lines, as a remark, or "".
@@ -106,9 +106,9 @@ func stepsOf(lines []*Line, stepOf map[*Line]int) string {
 	case len(cited) == 0:
 		return ""
 	case len(cited) > most:
-		return fmt.Sprintf(" (from %s to %s)", cited[0], cited[len(cited)-1])
+		return fmt.Sprintf(" (see the marks from %s to %s)", cited[0], cited[len(cited)-1])
 	}
-	return " (" + strings.Join(cited, ", ") + ")"
+	return " (see " + strings.Join(cited, ", ") + ")"
 }
 
 // headingOf returns the sentence before a number of needed faults. The runs without them had these outcomes.
@@ -173,7 +173,7 @@ func (fr *frame) needText(n Neighbor, e *sim.TraceEvent, l *Line) string {
 	loss, losesPower := fr.entryOf(e.ID).Fault.(faults.PowerLoss)
 	switch {
 	case losesPower && told != e && loss.Tear > 0: // on the line of its crash
-		return at + "the crash of " + fr.name(told.Node) + " tears writes that were not synced"
+		return at + "the crash of " + fr.name(told.Node) + " tears or garbles writes that were not synced"
 	case losesPower && told != e:
 		return at + "writes that were not synced survive the crash of " + fr.name(told.Node)
 	case told.Kind == sim.CrashEvent, told.Kind == sim.HaltEvent && told.Name == "kill":

@@ -226,9 +226,13 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 // legend explains what the lines of some steps have.
 func (n *nodeRun) legend(printed []*steps.Step) string {
 	var sentences []string
-	isUnmarked := func(sent *sim.TraceEvent) bool { return n.withheld[sent.ID] && n.isLost(sent) && !n.matters(sent) }
+	isUnmarked := func(sent *sim.TraceEvent) bool {
+		arrival := n.Arrival[sent.ID]
+		return (arrival == nil || arrival.ID > n.end) && !n.matters(sent) && n.Of[sent.ID] != n.violatingStep()
+	}
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), isUnmarked) }) {
-		sentences = append(sentences, "Messages without a mark may be lost or late too, but the failure does not need that.")
+		sentences = append(sentences, "Some messages below never arrive. "+
+			"They are marked (lost) or (delayed) only if the failure needs that.")
 	}
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return s.Printed != "" }) {
 		sentences = append(sentences, printedSign+"begins a line that the node prints.")
@@ -311,7 +315,7 @@ func foldText(f selection.Fold) string {
 
 func (n *nodeRun) leftOut(story *selection.Story) (phrases []string) {
 	if story.Idle > 0 {
-		phrases = append(phrases, prose.Count(story.Idle, "step")+" without effect")
+		phrases = append(phrases, prose.Count(story.Idle, "step")+" that changed nothing")
 	}
 	if story.Repeated > 0 {
 		phrases = append(phrases, prose.Count(story.Repeated, "repetition"))

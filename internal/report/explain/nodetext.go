@@ -95,7 +95,7 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 		return node + " wakes up"
 	}
 	if s.Timer.Literal {
-		return node + " fires a timer of " + s.Timer.Name
+		return node + " fires a timer from the function " + s.Timer.Name
 	}
 	switch s.Timer.Name {
 	case "Call", "Receive":
@@ -231,6 +231,9 @@ func (n *nodeRun) act(s *steps.Step, group []steps.Act, receiver func(sent *sim.
 		for _, act := range group {
 			receivers = append(receivers, receiver(act.Event))
 		}
+		if len(receivers) > 1 && len(slices.Compact(slices.Clone(receivers))) == 1 {
+			return fmt.Sprintf("sends %s %d times to %s", n.sentMessage(s, e), len(receivers), receivers[0])
+		}
 		return "sends " + n.sentMessage(s, e) + " to " + strings.Join(receivers, ", ")
 	case sim.DiskEvent:
 		var calls []*sim.TraceEvent
@@ -278,7 +281,7 @@ func (n *nodeRun) reportText(s *steps.Step, r *sketch.Report) string {
 		for _, argument := range r.Arguments {
 			arguments = append(arguments, n.printer.Text(argument))
 		}
-		return fmt.Sprintf("calls %s(%s)", r.Callback, strings.Join(arguments, ", "))
+		return fmt.Sprintf("calls its hook %s(%s)", r.Callback, strings.Join(arguments, ", "))
 	}
 	text := fmt.Sprintf("applies %q at position %d of %s", sketch.Abridge(r.Value, maxProse/4), r.Position, r.Sequence)
 	if r.Restored {

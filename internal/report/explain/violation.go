@@ -62,6 +62,9 @@ func CheckTitle(checker string) string {
 	if slices.Contains(selfEvident, checker) {
 		return checker
 	}
+	if checker == "always" || checker == "never" { // the message has the name of the assertion
+		return "assertion failed"
+	}
 	return fmt.Sprintf("check %q failed", checker)
 }
 
