@@ -127,7 +127,7 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	p.summary.Shown = prose.ForTerminal(shown)
 	faults := facts.Basis.Evidence.FaultSummary()
 	if faults != "" {
-		p.note(t, "faults injected in all runs (seedbed list faults describes them): "+faults)
+		p.note(t, "faults injected, in total (seedbed list faults describes them): "+faults)
 	}
 	for _, gap := range facts.NotTested() {
 		p.note(t, "not tested: "+gap)

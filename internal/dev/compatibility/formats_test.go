@@ -161,7 +161,7 @@ func replayMaelstrom(t *testing.T, dir string) {
 		return
 	}
 	out, _ := seedbed(t, dir, 1, "replay", "--exact", "repros/"+filepath.Base(files[0]))
-	contains(t, out, "set-full: lost", "Reproduced")
+	contains(t, out, `"set-full" failed: lost`, "Reproduced")
 }
 
 type playgroundAnswer struct {

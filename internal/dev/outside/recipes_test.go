@@ -180,7 +180,7 @@ func copySolutions(t *testing.T, dir string) {
 func losesBroadcast(t *testing.T, dir, command string) {
 	copySolutions(t, dir)
 	run(t, dir, "go mod init example.com/glomers", 0)
-	run(t, dir, command, 1, `set-full: lost: n\d had the message \d+, but n\d still lacks it`, "What happened:", "LOST")
+	run(t, dir, command, 1, `"set-full" failed: lost: n\d had the message \d+, but n\d still lacks it`, "What happened:", "LOST")
 	run(t, dir, "seedbed replay repros/*", 1, "Reproduced")
 	viewsPage(1, "Reproduced")(t, dir, "seedbed view repros/*")
 }

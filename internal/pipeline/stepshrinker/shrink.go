@@ -83,7 +83,7 @@ func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.
 	if !m.running() {
 		return nil, errors.New("shrinking has ended before it had one")
 	}
-	return nil, errors.New("the failure depends on times or choices that a list does not keep")
+	return nil, errors.New("the failure depends on exact times or random choices")
 }
 
 // ofNodes reports whether all events of a run are those of state machines and processes.

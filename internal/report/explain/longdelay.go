@@ -42,7 +42,7 @@ func (r *run) longDelay(neighbors []Neighbor) []string {
 	case pause > latest:
 		return []string{fmt.Sprintf("A client pauses for %v. %s", pause, advice)}
 	}
-	return []string{fmt.Sprintf("A message takes %v. %s", latest.Round(time.Millisecond), advice)}
+	return []string{fmt.Sprintf("The failure needs one message to take %v. %s", latest.Round(time.Millisecond), advice)}
 }
 
 // needs reports whether the run has been seen to pass without an entry, or without all of a long plan.

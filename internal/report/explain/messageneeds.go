@@ -148,7 +148,7 @@ func (fr *frame) delayText(slow []*sim.TraceEvent) string {
 		return text
 	}
 	for _, e := range fr.events[slow[0].ID:] {
-		if e.Kind == sim.DeliverEvent && e.Cause == slow[0].ID && e.At < fr.to {
+		if e.Kind == sim.DeliverEvent && e.Cause == slow[0].ID && e.At <= fr.to {
 			return fmt.Sprintf("%s until %v", text, moment(e.At))
 		}
 	}

@@ -187,7 +187,7 @@ func (fr *frame) needText(n Neighbor, e *sim.TraceEvent, l *Line) string {
 func (fr *frame) outageText(e *sim.TraceEvent, aim string) string {
 	text := fr.name(e.Node) + " crashes"
 	if e.Name == "kill" {
-		text = fr.name(e.Node) + " is killed"
+		text = fr.name(e.Node) + " is killed (unlike a crash, that loses no unsynced write)"
 	}
 	if aim != "" {
 		operation, _, _ := strings.Cut(aim, " < ") // the line of the crash has the callers

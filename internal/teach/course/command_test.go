@@ -204,7 +204,7 @@ func TestFailureOfACheckOpensForWhatIf(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	match(t, string(answer), "A message takes ")
+	match(t, string(answer), "needs one message to take ")
 	if bytes.Contains(answer, []byte("Setup.")) {
 		t.Errorf("the page has advice about the Setup:\n%s", answer)
 	}
