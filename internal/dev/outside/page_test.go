@@ -123,9 +123,13 @@ func (p *page) shows(t *testing.T, text, output string) {
 	measured := regexp.MustCompile(`( in | and |\()[\d.,]+(m?s|µs| runs/s)`)
 	plain := func(s string) string { return strings.Join(strings.Fields(measured.ReplaceAllString(s, "")), " ") }
 	all := plain(output)
+	var missing []string
 	for line := range strings.Lines(blocks[i]) {
 		if line = strings.TrimSuffix(plain(line), "..."); !strings.Contains(all, line) {
-			t.Fatalf("%s shows a line that the command does not print: %s\n%s", p.name, line, output)
+			missing = append(missing, line)
 		}
+	}
+	if len(missing) > 0 { // the test goes on, since one change of the output often outdates several blocks
+		t.Errorf("%s shows lines that the command does not print:\n%s\nIt prints:\n%s", p.name, strings.Join(missing, "\n"), output)
 	}
 }
