@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -17,7 +16,7 @@ import (
 func (l listedRun) jointCauses(ctx context.Context, s *scenarios.Scenario, known []explain.Neighbor) (found []explain.Neighbor) {
 	const fewestLosses = 3 // of a link that counts as cut
 	w := l.result.World
-	mishaps := slices.DeleteFunc(slices.Clone(friend.Of(w).Account().Mishaps), func(m steplist.Mishap) bool {
+	mishaps := slices.DeleteFunc(slices.Clone(l.account.Mishaps), func(m steplist.Mishap) bool {
 		return m.Kind == steplist.Duplicate
 	})
 	for _, losses := range lossesByLink(mishaps) {

@@ -38,7 +38,7 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 	addPassing()
 	if !slices.ContainsFunc(neighbors, explain.Neighbor.Passes) {
 		// A message may help only if its answer arrives too. That would mark far too many where there are other causes.
-		known := friend.Of(r.World).Account().Sendings()
+		known := l.account.Sendings()
 		for _, e := range ofMessages {
 			e.Config.Steps.Known = known
 		}
@@ -59,17 +59,18 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 
 // A listedRun is a recorded run that has followed a list.
 type listedRun struct {
-	result *scenarios.Result
-	base   scenarios.Config
-	taken  []steplist.Taken
-	steps  []steplist.Step // see [steplist.Merge]
+	result  *scenarios.Result
+	base    scenarios.Config
+	taken   []steplist.Taken
+	steps   []steplist.Step // see [steplist.Merge]
+	account *steplist.Account
 }
 
 func newListedRun(r *scenarios.Result) listedRun {
 	base := configOf(r)
 	base.Record = false // a trace costs much more than its run
-	taken := friend.Of(r.World).Taken()
-	return listedRun{r, base, taken, steplist.Merge(r.Config.Steps.Steps, taken)}
+	engine := friend.Of(r.World)
+	return listedRun{r, base, engine.Taken(), steplist.Merge(r.Config.Steps.Steps, engine.Taken()), engine.Account()}
 }
 
 func (l listedRun) with(steps []steplist.Step) scenarios.Config {
@@ -119,7 +120,7 @@ func (l listedRun) withoutPauses() (all []Experiment) {
 // withEachMessageInTime has an experiment for each message that is lost, late or duplicated.
 func (l listedRun) withEachMessageInTime() (all []Experiment) {
 	w, messages := l.result.World, explain.MessagesOf(l.result)
-	for _, m := range friend.Of(w).Account().Mishaps {
+	for _, m := range l.account.Mishaps {
 		delivery := m.Delivery
 		steps := l.stepsWithout(delivery.ID)
 		if m.Kind != steplist.Duplicate {
@@ -157,7 +158,7 @@ func (l listedRun) unusedID() (id int) {
 // sent later. Any network does that, and yet it may be all that a failure needs.
 func (l listedRun) withEachMessageInOrder() (all []Experiment) {
 	w, messages := l.result.World, explain.MessagesOf(l.result)
-	account, events := friend.Of(w).Account(), w.Trace().Events
+	account, events := l.account, w.Trace().Events
 	for _, sent := range overtaken(events, explain.ViolatedAt(l.result)) {
 		delivery, isListed := account.Deliveries[sent]
 		if !isListed || slices.ContainsFunc(account.Mishaps, func(m steplist.Mishap) bool { return m.Event == sent }) {

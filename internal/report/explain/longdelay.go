@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -76,7 +75,7 @@ func (r *run) longestFlight() (longest time.Duration) {
 // A message that has only waited for a paused server does not count.
 func (r *run) longestNeededFlight(neighbors []Neighbor) (longest time.Duration) {
 	waited := make(map[uint64]bool) // by the events of their sendings
-	for _, m := range friend.Of(r.result.World).Account().Mishaps {
+	for _, m := range r.listedMishaps() {
 		waited[m.Event] = m.Kind == steplist.Pause && r.result.World.Client(sim.NodeID(m.Delivery.Node)) == 0
 	}
 	for i := range r.events {

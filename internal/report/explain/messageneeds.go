@@ -36,9 +36,11 @@ func (r *run) neededMessages(neighbors []Neighbor) map[uint64]bool {
 	return needed
 }
 
+func (r *run) listedMishaps() []steplist.Mishap { return friend.Of(r.result.World).Account().Mishaps }
+
 // mishapOf returns what a list has done to a message. One that is merely overtaken by others counts as delayed.
 func (r *run) mishapOf(event uint64) string {
-	for _, m := range friend.Of(r.result.World).Account().Mishaps {
+	for _, m := range r.listedMishaps() {
 		if m.Event == event {
 			return m.Kind
 		}
