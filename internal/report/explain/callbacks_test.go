@@ -43,7 +43,7 @@ func deciderWorld(decided func(w *sim.World)) func(w *sim.World) scenarios.Setup
 
 func TestStepHasItsCallsOfTheTest(t *testing.T) {
 	got := report(t, faults.Plan{}, deciderWorld(func(w *sim.World) { w.Always("nothing is decided", false) }))
-	expectParts(t, got, "!! a fires timer decide: sends Next to a; calls decided(7, [a])\n")
+	expectParts(t, got, "!! a fires timer decide: sends Next to a; calls its hook decided(7, [a])\n")
 }
 
 func TestWatchedCallbackPanicsWithItsOwnStack(t *testing.T) {
