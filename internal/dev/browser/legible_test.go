@@ -114,7 +114,8 @@ func TestPagesOfFailuresAreLegible(t *testing.T) {
 	quick := []string{"README", "saga.compOvertakes"}
 	long := append(quick, "raft.commitOldTerm", "paxos.acceptKeepsPromise", "dynamo.sloppyQuorum", "lock.noFence")
 	for _, mistake := range slow.Or(quick, long) {
-		tab := openRun(t, reproPage(t, mistake))
+		tab := openRun(t, pageWithNeeds(t, mistake))
+		tab.shows("#needs", "The failure needs")
 		tab.shows("#marked", "The bug: ")
 		tab.isLegible("page-" + mistake)
 	}

@@ -55,6 +55,23 @@ func chromium(t *testing.T) context.Context {
 // reproPage writes the page of the stored run that fails because of a mistake, and returns its address.
 func reproPage(t *testing.T, mistake string) string {
 	t.Helper()
+	scenario, r := reproRun(t, mistake)
+	return resultPage(t, scenario, r)
+}
+
+// pageWithNeeds is reproPage with the counterfactual runs, as the command writes it.
+func pageWithNeeds(t *testing.T, mistake string) string {
+	t.Helper()
+	scenario, r := reproRun(t, mistake)
+	var text strings.Builder
+	if err := triage.Page(scenario, r, triage.Neighbors(t.Context(), scenario, r)...).Write(t.Context(), &text); err != nil {
+		t.Fatal(err)
+	}
+	return savePage(t, text.String())
+}
+
+func reproRun(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+	t.Helper()
 	path := "../../search/explore/testdata/repros/" + mistake + ".repro.json"
 	switch mistake {
 	case "README":
@@ -74,7 +91,7 @@ func reproPage(t *testing.T, mistake string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return resultPage(t, scenario, replay.Result)
+	return scenario, replay.Result
 }
 
 // runPage records a run and writes its page.

@@ -158,7 +158,14 @@ export class Story {
   constructor(go, offer) {
     this.#go = go
     this.#offer = offer
-    onResize(this.element, () => this.#reveal())
+    let width = 0
+    onResize(this.element, () => {
+      // The old offset means nothing with other line breaks, and might hide the steps before the current one.
+      const box = this.element.parentElement
+      if (box && width !== this.element.clientWidth) box.scrollTop = 0
+      width = this.element.clientWidth
+      this.#reveal()
+    })
   }
 
   /** @param {boolean} short whether the steps of a bundled protocol are shown in their short form */
