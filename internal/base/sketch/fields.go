@@ -200,6 +200,8 @@ func cellsText(p Part) string {
 	var texts []string
 	for i, c := range p.Cells {
 		switch {
+		case p.Kind == "log" && c.Look == Faded && c.Text == "": // those entries are always the first
+			texts = []string{fmt.Sprint("snapshot to ", p.Value-len(p.Cells)+1+i)}
 		case p.Kind == "log":
 			texts = append(texts, strings.TrimSuffix(fmt.Sprintf("%d@%s", p.Value-len(p.Cells)+1+i, c.Text), "@"))
 		case c.Look == Solid:
