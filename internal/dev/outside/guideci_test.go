@@ -34,6 +34,8 @@ func TestGuideToCI(t *testing.T) {
 	dir := ownRegister(t)
 	p.run(t, dir, "go test -v -artifacts ./...", 0, "ok", "checked: ")
 	p.run(t, dir, "go test", 0, "ok")
+	counts := strings.Replace(p.take(t, "SEEDBED_COUNTS=FILE"), "FILE", "$PWD/counts.jsonl", 1)
+	run(t, dir, counts+" go test && cat counts.jsonl", 0, `"test":"TestRegister"`, `"runs":1000`)
 	p.take(t, "go tool simtest") // it takes minutes to build, and the test of the guide to services runs it
 
 	// With faults of the network the register has a bug.

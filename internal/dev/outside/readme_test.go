@@ -41,8 +41,8 @@ func runFirstCommand(t *testing.T, p *page) {
 	before := run(t, clone(), listFiles, 0)
 	temporary := emptyDirectory(t)
 	output := run(t, clone(), "TMPDIR="+temporary+" "+p.take(t, "go run ./examples/raft"), 0,
-		`(?s)raft: holds.*Shrunk from.*How it happened.*(is not linearizable: [^\n]*trace hash \w{16}\n.*){2}`)
-	p.shows(t, "Shrunk from", output)
+		`(?s)raft: holds.*before it is shrunk.*The failure needs.*How it happened.*(is not linearizable: [^\n]*trace hash \w{16}\n.*){2}`)
+	p.shows(t, "before it is shrunk", output)
 	lines := strings.Count(output, "\n")
 	if lines > 100 {
 		t.Errorf("the output has %d lines, want at most 100:\n%s", lines, output)
