@@ -27,7 +27,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
-	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
@@ -96,7 +95,7 @@ func tour(ctx context.Context, output io.Writer) error {
 	fmt.Fprintf(output, "Seed %d fails. Its run has %d faults and %d operations before it is shrunk.\n",
 		found.Seed, before.Faults, before.Operations)
 
-	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)\n")
+	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)")
 	page := filepath.Join(dir, "failure.html")
 	if err := explain(ctx, p, found.Path, page); err != nil {
 		return err
@@ -161,12 +160,10 @@ func explain(ctx context.Context, p printer.Printer, file, page string) error {
 	if err != nil {
 		return err
 	}
-	began := time.Now()
 	replay, err := replayer.Exact(ctx, repro, raft, true)
 	if err != nil {
 		return err
 	}
-	wall := time.Since(began)
 	if err := wantNotLinearizable(replay.Result.Violations); err != nil {
 		return err
 	}
@@ -179,11 +176,7 @@ func explain(ctx context.Context, p printer.Printer, file, page string) error {
 		return err
 	}
 
-	p.RunTitle(replay.Result)
-	p.Explanation(raft, told, neighbors)
-	lines := []string{printer.ReplayResult(repro, replay)}
-	p.Block(append(lines, printer.Files{Page: page}.Lines()...))
-	p.RunNumbers(replay.Result, wall)
+	p.Explanation(nil, told, neighbors) // with its scenario, it would name the broken rule again
 	if !replay.SameTrace {
 		return fmt.Errorf("%s gave another run than the saved one", file)
 	}
