@@ -20,7 +20,7 @@ var found = map[string]string{
 }
 
 func TestInvariantsFindTheBugs(t *testing.T) {
-	seedbed, err := filepath.Abs("../..")
+	seedbed, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "seedbed.example").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func TestInvariantsFindTheBugs(t *testing.T) {
 			t.Fatalf("%v: %v\n%s", args, err, output)
 		}
 	}
-	mustRun("go", "mod", "edit", "-replace", "seedbed.example="+seedbed)
+	mustRun("go", "mod", "edit", "-replace", "seedbed.example="+strings.TrimSpace(string(seedbed)))
 	for bug, want := range found {
 		patch := "bugs/" + bug + ".patch"
 		mustRun("git", "apply", patch)
