@@ -121,11 +121,15 @@ func (fr *frame) headingOf(count int, outcomes map[string]bool, neighbors []Neig
 		result = failsOtherwise
 	}
 	needsSome := func(n Neighbor) bool { return n.Without == AllFaults && n.IsCauseOf(fr.result) }
+	untested := ""
+	if fr.result.Config.Steps == nil && len(UnplannedFaults(fr.result)) > 0 { // no counterfactual run can lack those
+		untested = " The faults that the test injects itself may be needed too."
+	}
 	switch {
 	case count == 1:
-		return "The failure needs this fault. If it is removed, the test " + result + "."
+		return "The failure needs this fault. If it is removed, the test " + result + "." + untested
 	case count > 1:
-		return fmt.Sprintf("The failure needs these %d faults. If any one is removed, the test %s.", count, result)
+		return fmt.Sprintf("The failure needs these %d faults. If any one is removed, the test %s.%s", count, result, untested)
 	case slices.ContainsFunc(neighbors, needsSome):
 		return "The failure needs some of the faults among the steps below. If all are removed, it does not happen."
 	case fr.violation != nil && Healthy(fr.result):
