@@ -18,6 +18,16 @@ import (
 type cause struct {
 	families string // of the faults that do more than to reorder steps, sorted and joined
 	timing   bool   // there are none of those, but something must be lost, late or repeated
+
+	// lateStart says that the timing is a node which is down from the beginning. The bug may need only its silence, or
+	// that it is down, as after any crash.
+	lateStart bool
+}
+
+// fits reports whether two failures may have the same cause.
+func (c cause) fits(other cause) bool {
+	isCrash := func(a, b cause) bool { return a.lateStart && b.families == "machines" }
+	return c.families == other.families && c.timing == other.timing || isCrash(c, other) || isCrash(other, c)
 }
 
 // orderKinds are the kinds of fault that only decide the order of steps, besides most of those of links.
@@ -38,13 +48,15 @@ func (s Shrink) causeOf(ctx context.Context, shrunk *scenarios.Result) cause {
 	list := told.Config.Steps
 
 	var families []string
-	timing := false
+	timing, lateStart := false, false
 	for _, e := range told.Plan {
 		kind := kindOf(e)
 		switch {
 		case kind.ID == "steady" || kind.ID == "cue": // these are no faults
-		case list != nil && (onlyReorders(kind) || putsOffStart(told, e)):
+		case list != nil && onlyReorders(kind):
 			timing = true
+		case list != nil && putsOffStart(told, e):
+			timing, lateStart = true, true
 		default:
 			families = append(families, kind.Family)
 		}
@@ -64,7 +76,7 @@ func (s Shrink) causeOf(ctx context.Context, shrunk *scenarios.Result) cause {
 	if len(families) > 0 {
 		return causeWith(families)
 	}
-	return cause{timing: timing || !s.failsWithout(ctx, told, isMishap, steplist.Implicit)}
+	return cause{timing: timing || !s.failsWithout(ctx, told, isMishap, steplist.Implicit), lateStart: lateStart}
 }
 
 func causeWith(families []string) cause {

@@ -175,7 +175,7 @@ func newGroup(s sample, shrunk *Shrunk, why cause) *Group {
 // several symptoms.
 func addToGroup(groups []*Group, added *Group) (result []*Group) {
 	for _, g := range groups {
-		if g.cause == added.cause && slices.ContainsFunc(added.symptoms, g.Has) {
+		if g.cause.fits(added.cause) && slices.ContainsFunc(added.symptoms, g.Has) {
 			added = merge(g, added)
 		} else {
 			result = append(result, g)
@@ -189,6 +189,11 @@ func merge(earlier, later *Group) *Group {
 	merged := *earlier
 	if later.Smallest.After.less(earlier.Smallest.After) {
 		merged = *later
+	}
+	// A late start fits two causes, and must not join their groups. So the group keeps the cause that is certain.
+	merged.cause = earlier.cause
+	if earlier.cause.lateStart {
+		merged.cause = later.cause
 	}
 	merged.Count = earlier.Count + later.Count
 	merged.First = min(earlier.First, later.First)
