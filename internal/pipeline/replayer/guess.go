@@ -168,7 +168,25 @@ func withOtherTiming(c scenarios.Config, draw *choice.Stream) scenarios.Config {
 		c.Parameters = maps.Clone(c.Parameters)
 		delete(c.Parameters, "operations") // which the shrinker may have lowered
 	}
+	if draw.N(4) == 0 {
+		narrowTimeouts(list, []uint64{90, 80, 50}[draw.N(3)])
+	}
 	return c
+}
+
+// narrowTimeouts reduces the random durations of a list to a percentage. If the code has narrowed their range, the longest
+// would otherwise wrap around and become the shortest, and a failure often needs some timeouts to be long.
+func narrowTimeouts(list *steplist.List, percent uint64) {
+	for i := range list.Steps {
+		draws := slices.Clone(list.Steps[i].Draws)
+		for j, d := range draws {
+			isDuration := d.Domain == "rand" && d.Value >= uint64(time.Millisecond) && d.Value <= uint64(time.Hour)
+			if isDuration {
+				draws[j].Value = d.Value * percent / 100
+			}
+		}
+		list.Steps[i].Draws = draws
+	}
 }
 
 // repeatOperations lets clients send several new operations for each one of a list, whose steps then pick among their

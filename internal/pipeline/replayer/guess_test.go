@@ -1,11 +1,12 @@
 package replayer_test
 
 import (
-	"seedbed.example/sim/choice"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"seedbed.example/sim/choice"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"

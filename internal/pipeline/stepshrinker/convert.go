@@ -42,6 +42,12 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 		plans = append(plans, withLinks)
 	}
 	// Nor can they for a crash that puts off the first start of its node.
+	lateStarts := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
+		return !endsNode(faults.KindOf(e.Fault)) || e.At > 0
+	})
+	if len(lateStarts) > 0 && len(lateStarts) < len(plan)-len(withLinks) {
+		plans = append(plans, slices.Concat(lateStarts, plans[0]))
+	}
 	if len(plan) > len(withLinks) {
 		plans = append(plans, plan)
 	}

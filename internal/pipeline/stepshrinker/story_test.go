@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
@@ -160,5 +162,25 @@ func TestListIsPlayedBeforeItIsKept(t *testing.T) {
 	taken := friend.Of(listed.World).Taken()
 	if !slices.EqualFunc(listed.Config.Steps.Steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID }) {
 		t.Errorf("the list is %+v, and its run takes %+v", listed.Config.Steps.Steps, taken)
+	}
+}
+
+func TestListHasALateStartBesideOtherCrashes(t *testing.T) {
+	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "kafka-kip101" })
+	s := scenarios.New("kafka", flaws.All[i].Flawed)
+	found, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mixed: true}, From: 7_000_009, Seeds: 1}.Run(t.Context())
+	if err != nil || len(found.Failures) == 0 {
+		t.Fatalf("the seed does not fail: %v", err)
+	}
+	shrunk, err := shrinker.Shrink{Scenario: s}.Run(t.Context(), found.Failures[0].Config())
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := shrunk.Result.Plan
+	if len(plan) < 2 || plan[0].At != 0 {
+		t.Fatalf("the plan has no late start beside another crash:\n%v", plan)
+	}
+	if friend.Of(shrunk.Result).Listed().Config.Steps == nil {
+		t.Errorf("there is no list for\n%v", plan)
 	}
 }
