@@ -52,7 +52,11 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		if hurries {
 			config.Steps.Steps = slices.DeleteFunc(slices.Clone(config.Steps.Steps), func(s steplist.Step) bool { return waits[s.ID] })
 		}
-		if isGuess {
+		narrows := isGuess && run-len(lists) < len(narrowings)
+		if narrows {
+			config = lists[best.list].guessed(steplist.Guess{})
+			narrowTimeouts(config.Steps, narrowings[run-len(lists)])
+		} else if isGuess {
 			config = withOtherTiming(config, draw)
 		}
 
@@ -67,7 +71,8 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		events += result.Counts.Events
 		s.applied = max(s.applied, len(s.Listed.List)-len(skippedOf(s.Listed.List, result)))
 		next.fit = friend.Of(result.World).Fit()
-		if next.fit.Score > best.fit.Score || isGuess && next.fit.Score == best.fit.Score {
+		isBetter := next.fit.Score > best.fit.Score || isGuess && next.fit.Score == best.fit.Score
+		if isBetter && !narrows { // which has not tried the reading
 			*best = next
 		}
 		if s.fails(result.Violations) {
@@ -168,15 +173,18 @@ func withOtherTiming(c scenarios.Config, draw *choice.Stream) scenarios.Config {
 		c.Parameters = maps.Clone(c.Parameters)
 		delete(c.Parameters, "operations") // which the shrinker may have lowered
 	}
-	if draw.N(4) == 0 {
-		narrowTimeouts(list, []uint64{90, 80, 50}[draw.N(3)])
-	}
 	return c
 }
 
-// narrowTimeouts reduces the random durations of a list to a percentage. If the code has narrowed their range, the longest
-// would otherwise wrap around and become the shortest, and a failure often needs some timeouts to be long.
+// narrowings are the percentages for [narrowTimeouts]. Each is tried alone, since other guesses would disturb the order that
+// it keeps.
+var narrowings = []uint64{90, 80, 50}
+
+// narrowTimeouts reduces the times and the random durations of a list to a percentage. If the code has narrowed their range,
+// the longest would otherwise wrap around and become the shortest, and a failure often needs some timeouts to be long.
 func narrowTimeouts(list *steplist.List, percent uint64) {
+	list.Without = nil // the first timeouts are not in the list, so nodes may have to wait for each other
+	list.Steps = slices.Clone(list.Steps)
 	for i := range list.Steps {
 		draws := slices.Clone(list.Steps[i].Draws)
 		for j, d := range draws {
@@ -186,6 +194,7 @@ func narrowTimeouts(list *steplist.List, percent uint64) {
 			}
 		}
 		list.Steps[i].Draws = draws
+		list.Steps[i].At = list.Steps[i].At * steplist.Time(percent) / 100
 	}
 }
 
