@@ -53,6 +53,10 @@ func orphans(running string) (dirs []string) {
 	// The source of the running test may be in an overlay, as the worlds of a lesson are.
 	function, _, _ := strings.Cut(running, "/")
 	named := map[string]bool{savedDir(function): true}
+	version, _ := os.ReadFile(".version")
+	if strings.Contains(string(version), `"seedbed-lesson"`) { // a learner runs an own test beside a failure of those worlds
+		named[savedDir("TestWorlds")] = true
+	}
 	name := regexp.MustCompile(`\b(?:Test|Fuzz)[\pL\pN_]*`)
 	for _, source := range sources {
 		text, err := os.ReadFile(source)
