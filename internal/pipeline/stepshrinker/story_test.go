@@ -184,3 +184,17 @@ func TestListHasALateStartBesideOtherCrashes(t *testing.T) {
 		t.Errorf("there is no list for\n%v", plan)
 	}
 }
+
+func TestFailureWithACrashOfTheTestHasAList(t *testing.T) {
+	s := scenarios.New("crashed", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return &latecomer{} })
+		bystander := w.AddNode("bystander", func() sim.Node { return &latecomer{} })
+		w.At(time.Second, func() { w.Crash(bystander) })
+		w.Go("client", func(p *sim.Process) {
+			p.Sleep(lateInSpan + time.Millisecond)
+			p.Call(server, ask{}, time.Second)
+		})
+		return scenarios.Setup{Faults: "calm"}
+	})
+	list(t, s, failWithoutFaults(t, s)) // which fails the test if there is none
+}

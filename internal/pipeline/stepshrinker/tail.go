@@ -32,7 +32,11 @@ func playbackOf(r *scenarios.Result) playback {
 
 // follows reports whether the run has taken exactly the steps of a list.
 func (p playback) follows(steps []steplist.Step) bool {
-	return slices.EqualFunc(steps, p.taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID })
+	return slices.EqualFunc(steps, p.taken, func(s steplist.Step, t steplist.Taken) bool {
+		// A crash that the test or the plan injects is no request of the list, so each run gives it a new ID.
+		isSameCrash := s.Do.EndsNode() && s.Do == t.Do && s.Node == t.Node
+		return s.ID == t.ID || isSameCrash
+	})
 }
 
 // printedOfTail estimates how many steps of the tail a report has. It folds those that repeat, such as heartbeats.
