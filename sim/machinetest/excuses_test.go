@@ -128,7 +128,7 @@ func TestOutageAndRestDoNotAddUp(t *testing.T) {
 	config := outageOfBackend(t, "isolate")
 	config.Overrides = resting().Overrides
 	r := mustRun(t, d.scenario(), config)
-	mustEnd(t, r, "holds", "1 run was checked after a rest of 15m0s")
+	mustEnd(t, r, "holds", "1 run idled for 15m0s before the final check")
 
 	d.expires = 14 * time.Minute
 	mustEnd(t, mustRun(t, d.scenario(), config), "lost creation")

@@ -186,7 +186,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 		for _, failure := range report.Failures {
 			said += failure.Violations[0].Checker + ": " + failure.Violations[0].Message
 		}
-		said += fmt.Sprintf(" shown: %s not tested: %v", facts.Basis.Evidence.Summary(), facts.NotTested())
+		said += fmt.Sprintf(" checked: %s not tested: %v", facts.Basis.Evidence.Summary(), facts.NotTested())
 		matches(t, test.mistake, said, test.want)
 	}
 }

@@ -141,7 +141,7 @@ func TestRestCostsFewEvents(t *testing.T) {
 	earlier := resting()
 	earlier.SearchVersion = feature.SearchByType
 	with, without := mustRun(t, s, resting()), mustRun(t, s, earlier)
-	mustEnd(t, with, "holds", "1 run was checked after a rest of 15m0s")
+	mustEnd(t, with, "holds", "1 run idled for 15m0s before the final check")
 	if with.Simulated < 15*time.Minute || without.Simulated > time.Minute || with.Counts.Events > 2*without.Counts.Events {
 		t.Errorf("%d events in %v with a rest, and %d in %v without", with.Counts.Events, with.Simulated,
 			without.Counts.Events, without.Simulated)
@@ -164,7 +164,7 @@ func TestMostRunsRest(t *testing.T) {
 func TestFailureThatNeedsSkippedTimeIsNone(t *testing.T) {
 	keepsLease := func(p *poller) { p.world.Always("the lease is renewed", p.world.Now()-p.lastPoll < 10*time.Second) }
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), resting()), "holds", string(evidence.SetupRest))
-	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), thorough()), "holds", "1 run was checked after a rest")
+	mustEnd(t, mustRun(t, pollerService(web.Service{}, keepsLease, nil), thorough()), "holds", "1 run idled for")
 
 	// Nor does it hide a real one that comes later.
 	both := func(p *poller) {

@@ -174,7 +174,7 @@ func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
 		})
 		return scenarios.Setup{}
 	})
-	contains(t, storyOf(t, s, faults.Plan{}), "(Not checked: 4 disk calls.)", "may or may not take effect\n")
+	contains(t, storyOf(t, s, faults.Plan{}), "(Not shown: 4 disk calls.)", "may or may not take effect\n")
 	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	contains(t, storyOf(t, s, faults.Plan{crash}), "api starts\n T api creates /tmp/a")
 }

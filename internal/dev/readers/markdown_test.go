@@ -82,7 +82,7 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 		}
 		want := []string{
 			"li Violated: " + b + ".",
-			"li " + explain.Named(r, r.Plan[0]) + ": without it, the run holds",
+			"li " + explain.Named(r, r.Plan[0]) + ": needed; if it is removed, the test passes",
 			"li The code has an injected bug (" + a + "): " + b + ". Source: " + a + ".",
 			"li " + a + ": " + b + "! (usually " + b + ")",
 			"p The check " + b + " in a test that runs many seeds with faults. This failure, as a test, takes " +
