@@ -182,9 +182,10 @@ type lock struct {
 	mutex unsafe.Pointer
 	kind  byte // 'm' for a Mutex; 'r' or 'w' for an RWMutex
 
-	depth  uint8      // how many calls are known
-	holder uint64     // the number of the goroutine that has locked it
-	calls  [5]uintptr // enough to reach the caller of RWMutex.Lock without inlining
+	// Only the runtime reads these fields, which say who holds the mutex. They keep the size of both types the same.
+	_ uint8
+	_ uint64
+	_ [5]uintptr
 }
 
 // checkStall is called before the simulation waits at the semaphore of a mutex. It panics if a program holds that
