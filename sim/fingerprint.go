@@ -39,14 +39,12 @@ func measuredFingerprint(v any) (print Hash, values int) {
 var immutableTypes sync.Map
 
 // isImmutable reports whether a message refers to no memory that anybody can change.
-//
-//seedbed:allow the result depends only on the type
 func isImmutable(m Message) bool {
 	t := reflect.TypeOf(m)
-	known, ok := immutableTypes.Load(t)
+	known, ok := immutableTypes.Load(t) //seedbed:allow the result depends only on the type
 	if !ok {
 		known = t == nil || !hasReferences(t)
-		immutableTypes.Store(t, known)
+		immutableTypes.Store(t, known) //seedbed:allow the result depends only on the type
 	}
 	return known.(bool)
 }

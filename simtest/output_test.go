@@ -82,8 +82,8 @@ func logBesideASimulation(t *testing.T) {
 		var once sync.Once
 		Run(t, 1000, func(w *sim.World) scenarios.Setup {
 			fmt.Println("a node is built")
-			once.Do(func() {
-				close(inRun)
+			once.Do(func() { //seedbed:allow the other test must print during this run
+				close(inRun) //seedbed:allow the other test must print during this run
 				<-logged
 			})
 			return fairWorld(w)
