@@ -37,7 +37,7 @@ func (p *inChild) describeGoroutines() []string {
 	if p.binary.Native != nil {
 		return nil
 	}
-	return describeBlocked(p.life.Goroutines())
+	return describeBlocked(p.life.Goroutines()) //seedbed:allow asking the child process changes nothing outside
 }
 
 // A suspicion says how likely a wait is the reason that a server makes no progress. The most likely comes first.
