@@ -49,7 +49,7 @@ func TestAllFrontEndsAgree(t *testing.T) {
 	}{
 		{name: "sound", want: checkers.Holds, says: "reads returned a written value (none after a fault)", hasNode: true},
 		{name: "no check", want: checkers.Holds, says: "only that the system kept running"},
-		{name: "check that does not count", want: checkers.Holds, says: "hown: "},
+		{name: "check that does not count", want: checkers.Holds, says: "hecked: "},
 		{name: "own check with evidence", want: checkers.Holds, says: " orders were paid (none"},
 		{name: "own check without", want: checkers.Unknown, says: `"orders were paid" has examined nothing`},
 		{name: "empty history", want: checkers.Unknown, says: "the history is empty"},

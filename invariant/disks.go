@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -96,8 +97,9 @@ func (c *checker) startSecond(server sim.NodeID, f failure) *second {
 	case s.damage != "":
 		c.engine.Count("", evidence.FlippedCopies, 1)
 	case err != nil: // real crashes show whether that is a bug
+		why := digits.ReplaceAllString(redact.Text(err.Error()), "N") // hunts save their evidence
 		c.engine.Omit("whether the invariants survive a power failure, where a node does not start on a copy of its disk: " +
-			fmt.Sprintf("%.100q", digits.ReplaceAllString(err.Error(), "N")))
+			fmt.Sprintf("%.100q", why))
 	default:
 		c.engine.Count("", evidence.CrashedCopies, 1)
 	}

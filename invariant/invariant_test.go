@@ -1,6 +1,7 @@
 package invariant_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -160,6 +161,19 @@ func TestWhatCantBeStartedSafelyIsSaid(t *testing.T) {
 		if !strings.Contains(gaps, "whether the invariants survive a power failure") || !strings.Contains(gaps, words) {
 			t.Errorf("not tested: %q, want %q", gaps, words)
 		}
+	}
+}
+
+func TestNodeThatDoesNotStartOnItsCopyIsSaidWithoutSecrets(t *testing.T) {
+	refuse := func(s *server) {
+		if s.n > 0 {
+			s.env.Halt(errors.New("can't log in with password=sesame"))
+		}
+	}
+	result := run(t, toy(bug{onStart: refuse}, durable), noFaults)
+	omissions := strings.Join(judge.FactsOf(result).Basis.Evidence.Omissions, "\n")
+	if !strings.Contains(omissions, "does not start on a copy of its disk") || !strings.Contains(omissions, "password=***") {
+		t.Errorf("omissions: %q", omissions)
 	}
 }
 

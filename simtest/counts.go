@@ -5,7 +5,6 @@ import (
 	"os"
 	"testing"
 
-	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 )
@@ -20,9 +19,6 @@ func (p *property) logCounts(t testing.TB, counts judge.Counts) {
 	path := os.Getenv(countsVariable)
 	if path == "" || executor.Served() != "" || isFuzzWorker() {
 		return
-	}
-	for i := range counts.Reached {
-		counts.Reached[i].Name = redact.Text(counts.Reached[i].Name)
 	}
 	line, err := json.Marshal(struct {
 		Package string `json:"package"`

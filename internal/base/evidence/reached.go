@@ -3,6 +3,8 @@ package evidence
 import (
 	"cmp"
 	"slices"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // A Reach counts how often runs have got to something that the test has named. It has no bearing on the verdict, but shows
@@ -27,15 +29,25 @@ const (
 // mostReached bounds the memory of a hunt whose names are made of data.
 const mostReached = 256
 
-// CountReach adds how often one run has reached something.
+// CountReach adds to the evidence of one run how often it has reached something. Hunts save the name, so it loses its
+// secrets here, and names that differ only in those are counted together.
 func (e *Evidence) CountReach(sort Sort, name string, times uint64) {
-	e.addReach(Reach{sort, name, min(times, 1), times})
+	r := Reach{sort, redact.Text(name), min(times, 1), times}
+	at, known := e.findReach(r)
+	if known && e.Reached[at].Runs > 0 {
+		r.Runs = 0
+	}
+	e.addReach(r)
+}
+
+func (e *Evidence) findReach(r Reach) (at int, known bool) {
+	return slices.BinarySearchFunc(e.Reached, r, func(a, b Reach) int {
+		return cmp.Or(cmp.Compare(a.Sort, b.Sort), cmp.Compare(a.Name, b.Name))
+	})
 }
 
 func (e *Evidence) addReach(r Reach) {
-	at, known := slices.BinarySearchFunc(e.Reached, r, func(a, b Reach) int {
-		return cmp.Or(cmp.Compare(a.Sort, b.Sort), cmp.Compare(a.Name, b.Name))
-	})
+	at, known := e.findReach(r)
 	if known {
 		e.Reached[at].Runs += r.Runs
 		e.Reached[at].Times += r.Times
