@@ -17,6 +17,14 @@ func TestReplicatedLogShowsItsEnd(t *testing.T) {
 	}
 }
 
+func TestTextOfALogSumsUpItsSnapshot(t *testing.T) {
+	var s Sketch
+	ReplicatedLog(&s, "term", 98, 100, 100, func(index uint64) (uint64, bool) { return 7, index >= 98 })
+	if got, want := cellsText(s.Parts[0]), "[snapshot to 97, 98@7, 99@7, 100@7]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestRecordingKeepsOnlyChanges(t *testing.T) {
 	var r Recording
 	for event, text := range []string{"a", "a", "b", "b"} {

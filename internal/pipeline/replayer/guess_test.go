@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/sim/choice"
-
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
@@ -15,6 +13,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -46,6 +48,30 @@ func TestLossesThatAreOnlyNeededTogetherAreOneFault(t *testing.T) {
 		`  F1  from 100ms to 500ms: a is cut off from b, and 5 messages are lost \(`)
 	if !want.MatchString(story) || !strings.Contains(story, "to b (lost)") || strings.Contains(story, "steady") {
 		t.Errorf("got\n%s", story)
+	}
+}
+
+func TestFaultsOfTheTestAreSaidToBeUntested(t *testing.T) {
+	for _, crashesBystander := range []bool{false, true} {
+		s := scenarios.New("listeners", func(w *sim.World) scenarios.Setup {
+			w.AddNode("a", func() sim.Node { return new(listener) })
+			w.AddNode("b", func() sim.Node { return new(listener) })
+			bystander := w.Serve("c", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
+			if crashesBystander {
+				w.At(time.Millisecond, func() { w.Crash(bystander) })
+			}
+			return scenarios.Setup{Faults: "network"}
+		})
+		plan := faults.Plan{{For: 2 * time.Second, Fault: faults.Isolate{Node: 2}}}
+		r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		needs := explain.Run(r, triage.Neighbors(t.Context(), s, r)...).Needs.String()
+		warns := strings.Contains(needs, "The faults that the test injects itself may be needed too.")
+		if !strings.Contains(needs, "The failure needs this fault.") || warns != crashesBystander {
+			t.Errorf("with a crash by the test (%v):\n%s", crashesBystander, needs)
+		}
 	}
 }
 
