@@ -43,7 +43,15 @@ type passing struct {
 
 // passNamed announces a message or a point.
 func (a *actor) passNamed(server *actor, operation, name, kind string, peer NodeID) *friend.Pass {
-	return a.announce(server, friend.Pass{Operation: operation, Name: name, Kind: kind, Peer: int(peer), Where: a.world.passing.byName})
+	w := a.world
+	return a.announce(server, friend.Pass{
+		Operation: operation, Name: name, Kind: kind, Peer: int(peer), Where: w.passing.byName, OnlyNoted: w.onlyObserverWatches(),
+	})
+}
+
+// onlyObserverWatches reports whether messages and points would not be announced if nobody observed the steps.
+func (w *World) onlyObserverWatches() bool {
+	return w.steps != nil && w.steps.list.Observe && len(w.watchers) == 1 && !w.sweeps
 }
 
 // announce tells the watchers of an operation that a is about to make, of its own or for another server. It fills in
@@ -53,7 +61,7 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	if server.client != 0 || w.handling != a {
 		return nil
 	}
-	a.crashIfDue() // after an earlier one
+	a.crashAtPass(&operation) // after an earlier one
 	p := &w.passing.Pass
 	*p = operation
 	p.Node, p.Now = int(server.id), a.localNow()
@@ -62,7 +70,7 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	for _, f := range w.watchers {
 		(*f)(p)
 	}
-	a.crashIfDue()
+	a.crashAtPass(p)
 	if len(p.Done) == 0 && p.Fate == (friend.Fate{}) {
 		return nil
 	}
@@ -73,6 +81,13 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 func (a *actor) passed(p *friend.Pass) {
 	if p != nil {
 		a.finish(p)
+		a.crashAtPass(p)
+	}
+}
+
+// crashAtPass interrupts the handler at an operation, if a crash is planned for now.
+func (a *actor) crashAtPass(p *friend.Pass) {
+	if !p.OnlyNoted {
 		a.crashIfDue()
 	}
 }
