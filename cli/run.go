@@ -80,8 +80,6 @@ may be another run.`,
 	flags.flags(c)
 	c.Flags().Uint64Var(&seed, "seed", 0, "run seed `N`")
 	c.Flags().StringVar(&hash, "hash", "", "say so if the seed holds, and is no longer the run whose trace hash begins with `DIGITS`")
-	c.Flags().IntVar(&flags.searchVersion, "search-version", 0,
-		"give the seed its run in version `N` of the search, to repeat a seed that an earlier release has printed; docs/upgrading.md has their versions (default: the current search)")
 	outputs.flags(c)
 	return c
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
@@ -25,8 +24,6 @@ type request struct {
 	faults   string
 	nodes    string
 	set      []string
-
-	searchVersion int // only the run command has a flag for it
 }
 
 func (r *request) flags(c *cobra.Command) {
@@ -60,10 +57,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 	if err != nil {
 		return nil, config, err
 	}
-	if !slices.Contains(feature.Searches(), r.searchVersion) {
-		return nil, config, fmt.Errorf("--search-version %d: want 1 to 4, or no flag for the current search", r.searchVersion)
-	}
-	config.Mixed, config.SearchVersion = true, r.searchVersion
+	config.Mixed = true
 	config.Plan, _ = store.TranslatePlan(scenario.ID, config.Plan)
 	if config.Mistake, err = r.mistake(all, scenario); err != nil {
 		return nil, config, err
@@ -107,7 +101,6 @@ func (r *request) firstFailure(scenario string, report *explore.Report, found *f
 	if first.Choices != (choice.Mode{}) || len(first.Overrides) > 0 || first.Plan != nil && r.faults == "" {
 		return ""
 	}
-	flags.searchVersion = first.SearchVersion
 	if !first.Mixed && r.faults == "" { // the run command has another default
 		if found.result == nil {
 			return ""
@@ -140,9 +133,6 @@ func (r *request) words(command, scenario string) []string {
 	}
 	for _, s := range r.set {
 		words = append(words, "--set", s)
-	}
-	if r.searchVersion != feature.CurrentSearch {
-		words = append(words, "--search-version", fmt.Sprint(r.searchVersion))
 	}
 	return words
 }

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -34,12 +33,6 @@ type Config struct {
 	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
 	// [Setup.Faults]. The command and package simtest set it.
 	Mixed bool
-
-	// SearchVersion is 0 for the current search. With 1, a seed has the run that it had up to release 012e048a, without
-	// faults that react. With 2 it has that of release cda66467, where they don't look into envelopes, and neither do
-	// those of a Plan. With 3 they do, but nodes get the styles of version 2. With 4 it has that of
-	// release bc56e20e. A hunt that was begun with one of these versions goes on with it.
-	SearchVersion int
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
 	WithoutC []string
@@ -86,9 +79,6 @@ func (m *openMode) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	}
 	return m.seed.Choose(topic, index, n)
 }
-
-// features returns those of the run's version of the search.
-func (c *Config) features() feature.Set { return feature.OfSearch(c.SearchVersion) }
 
 // defaultProfile returns the profile of a run for which nobody has named one.
 func (c *Config) defaultProfile() string {

@@ -103,7 +103,7 @@ func TestCrashAtASendOrPlaceSelectsTheKindInAnEnvelope(t *testing.T) {
 	}
 }
 
-// Saved runs have the keys and the hash that they had when no envelope was opened.
+// Keys are stored in files, so they must not depend on whether an envelope can be opened.
 func TestKindsInAnEnvelopeChangeNoKeyAndNoHash(t *testing.T) {
 	type Packet struct {
 		Sort   string // which names no kind
@@ -112,19 +112,21 @@ func TestKindsInAnEnvelopeChangeNoKeyAndNoHash(t *testing.T) {
 	sealed := func(kind string, number int) sim.Message { return Packet{kind, number} }
 	differs := false
 	for seed := range uint64(60) {
-		config := scenarios.Config{Seed: seed, Mixed: true, SearchVersion: 2, Decisions: new(choice.Recorder)}
-		want, _ := runGossip(t, config, scenarios.Setup{}, sealed)
+		config := scenarios.Config{Seed: seed, Decisions: new(choice.Recorder)}
+		timed := scenarios.Setup{Without: []string{"react"}}
+		want, _ := runGossip(t, config, timed, sealed)
 		wantKeys := config.Decisions.Decisions()
 		config.Decisions = new(choice.Recorder)
-		got, _ := runGossip(t, config, scenarios.Setup{}, inPacket)
+		got, _ := runGossip(t, config, timed, inPacket)
 		if got.Hash != want.Hash || !reflect.DeepEqual(config.Decisions.Decisions(), wantKeys) {
 			t.Fatalf("seed %d has another run with %v", seed, got.Plan)
 		}
+		want, _ = runGossip(t, scenarios.Config{Seed: seed, Mixed: true}, scenarios.Setup{}, sealed)
 		today, _ := runGossip(t, scenarios.Config{Seed: seed, Mixed: true}, scenarios.Setup{}, inPacket)
 		differs = differs || today.Hash != want.Hash
 	}
 	if !differs {
-		t.Error("today's search does not look into the envelope either")
+		t.Error("faults that react don't look into the envelope")
 	}
 }
 
@@ -137,11 +139,9 @@ func TestReactionsAndSweepsTellTheKindsInAnEnvelopeApart(t *testing.T) {
 	if slices.Contains(received, sim.Message(Packet{"Vote", 90})) || !slices.Contains(received, sim.Message(Packet{"Beat", 91})) {
 		t.Errorf("want only the scarce votes lost, with %v: %v", friend.Of(r).PlainPlan(), received)
 	}
-	for version, want := range map[int]bool{0: true, 2: false} {
-		r, _ = runGossip(t, scenarios.Config{Plan: faults.Plan{}, Sweep: 1, SearchVersion: version}, scenarios.Setup{}, inPacket)
-		if got := strings.Contains(fmt.Sprint(r.Places), "Packet(Vote)"); got != want {
-			t.Errorf("a sweep of version %d has a place for votes: %v", version, got)
-		}
+	r, _ = runGossip(t, scenarios.Config{Plan: faults.Plan{}, Sweep: 1}, scenarios.Setup{}, inPacket)
+	if !strings.Contains(fmt.Sprint(r.Places), "Packet(Vote)") {
+		t.Error("a sweep has no place for votes")
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -30,7 +29,7 @@ func (r *run) watchBackground(plan faults.Plan) {
 	isOrdinary := r.lateFault == nil && r.around.Sabotage == "" && r.around.Script == nil && r.config.Sweep == 0
 	// It may show only in the run that clients of the test's own send requests.
 	mayBeService := r.isService() || r.world.HasMachines() && r.setup.Workload.Store == nil
-	if !r.features.Has(feature.LongPeriods) || !isSearch || !isOrdinary || !mayBeService {
+	if !isSearch || !isOrdinary || !mayBeService {
 		return
 	}
 	if slices.ContainsFunc(plan, outlastsItsEntry) || choice.NewStream(r.source, "plan", "late work").N(4) != 1 {
@@ -50,7 +49,7 @@ func outlastsItsEntry(e faults.Entry) bool {
 
 // latePlanner returns the planner of a late fault. Its choices begin anew with each call.
 func (r *run) latePlanner() *planner {
-	shape := r.searchShape()
+	shape := r.shape()
 	shape.Span -= r.origin
 	profile, _ := faults.FindProfile(r.setup.Faults)
 	return r.newPlanner(choice.NewStream(r.source, "plan", "late fault"), profile, shape)

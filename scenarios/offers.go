@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -28,7 +27,7 @@ func (r *run) withOffers(plan faults.Plan) faults.Plan {
 
 // drawOffers returns the entry, or none in half of the runs.
 func (r *run) drawOffers() faults.Plan {
-	if !r.features.Has(feature.Offers) {
+	if !r.drawsPlan || r.setup.ownPlan != nil || len(r.servers) == 0 {
 		return nil
 	}
 	draw := choice.NewStream(r.source, "plan", "offers")

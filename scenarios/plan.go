@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -25,13 +24,6 @@ func (r *run) shape() faults.Shape {
 	if r.initialGroups != nil {
 		shape.Groups, shape.AllNeeded = r.initialGroups, len(r.dispensable(r.initialGroups, r.servers)) == 0
 	}
-	return shape
-}
-
-// searchShape is shape for a profile that is to draw faults, with only the features of the run.
-func (r *run) searchShape() faults.Shape {
-	shape := r.shape()
-	friend.Of(&shape).KeepTo(r.features)
 	return shape
 }
 
@@ -63,28 +55,16 @@ func (r *run) sweep(plan faults.Plan, config *Config) error {
 	if !ok {
 		return &UnknownError{What: "profile", Name: r.setup.Faults, Known: profileIDs()}
 	}
-	shape := r.searchShape()
+	shape := r.shape()
 	friend.Of(r.world).AtPasses(func(*friend.Pass) {})() // disks and kernels must be watched from their start
 	r.whenReady(func() { r.places = profile.Sweep(r.world, shape, plan, config.Sweep) })
 	return nil
 }
 
-// reactingByType returns a plan whose faults don't look into envelopes.
-func reactingByType(plan faults.Plan) faults.Plan {
-	plan = slices.Clone(plan)
-	for i, e := range plan {
-		if react, ok := e.Fault.(faults.React); ok {
-			react.ByType = true
-			plan[i].Fault = react
-		}
-	}
-	return plan
-}
-
 // plan returns the plan given, or one that the profile draws, with the kinds of
 // fault that the profile might have drawn. If the profile makes the run a PCT run, plan notes that in config.
 func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error) {
-	shape := r.searchShape()
+	shape := r.shape()
 	if plan = config.Plan; plan != nil {
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
@@ -110,7 +90,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
-	if !r.features.Has(feature.Reactions) {
+	if r.onlyStock() {
 		shape.Without = append(slices.Clip(shape.Without), "react")
 	}
 	plan = r.drawSetupStyle(config, profile, shape)

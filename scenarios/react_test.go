@@ -203,15 +203,6 @@ func exceededLimit(r *scenarios.Result, setup scenarios.Setup) string {
 	return ""
 }
 
-func TestFirstVersionOfTheSearchDoesNotReact(t *testing.T) {
-	for seed := range uint64(30) {
-		r := mustRun(t, elections(3, scenarios.Setup{}), scenarios.Config{Seed: seed, Mixed: true, SearchVersion: 1})
-		if r.Injected["react"] > 0 {
-			t.Fatalf("seed %d:\n%v", seed, r.Plan)
-		}
-	}
-}
-
 func TestProfileCrashInterruptsBroadcastsWithoutNames(t *testing.T) {
 	for seed := range uint64(100) {
 		r := mustRun(t, elections(3, scenarios.Setup{Faults: "crash"}), scenarios.Config{Seed: seed})

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
@@ -237,7 +236,7 @@ func (s *series) lacksRest(r *Result) bool {
 	}
 	isList := r.run.followsList() && r.run.steps.Trial == nil // the shrinker asks only about the steps of its trials
 	isSteered := isList || s.start.around.Script != nil
-	return isSteered && r.run.setup.Rest > 0 && r.Config.features().Has(feature.Rest)
+	return isSteered && r.run.setup.Rest > 0
 }
 
 func (s *series) addRest(*Result) (*Result, error) {

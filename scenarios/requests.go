@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -52,9 +51,6 @@ func (friendClient) For(c *Client) friendClient { return friendClient{c} }
 
 // Clients returns how many clients the workload has.
 func (c friendClient) Clients() int { return c.workload.Clients }
-
-// Has reports whether the run has a feature.
-func (c friendClient) Has(f feature.Set) bool { return c.workload.run.features.Has(f) }
 
 // Patience returns how long the system may take for an answer after the faults.
 func (c friendClient) Patience() time.Duration { return c.workload.run.patience() }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -67,7 +66,7 @@ func (r *run) drawRest() {
 		friend.Of(r.world).Omit("what retries, leases and jobs do after the clients have finished, since Setup.Rest is negative")
 	}
 	length := r.plannedRest()
-	if length == 0 || r.restLimit == noRest || !r.features.Has(feature.Rest) {
+	if length == 0 || r.restLimit == noRest || !r.mayRest {
 		return
 	}
 

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/steplist"
@@ -168,9 +167,6 @@ func (r *run) prepare(result *Result) error {
 	}
 	result.Plan = r.withOffers(result.Plan)
 	result.Plan = r.withLateFault(result.Plan)
-	if !r.features.Has(feature.Envelopes) {
-		result.Plan = reactingByType(result.Plan)
-	}
 	err = r.sweep(result.Plan, config)
 	if err != nil {
 		return err

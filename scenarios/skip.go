@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
@@ -51,20 +50,11 @@ func (r friendResult) IsReadyMade() bool {
 	return ok && run.setup.readyMade()
 }
 
-// SkipsTime reports whether the run is one that earlier releases would make in another way.
-func (r friendResult) SkipsTime() bool {
-	run, ok := runOf(r.World) // which may be that of another run of the same test
-	return ok && r.Config.features().Has(feature.Rest) && (run.isService() || run.setup.Rest > 0)
-}
-
 // Skipped returns how much of the run's time has passed with frozen machines.
 func (r friendResult) Skipped() time.Duration { return r.skipped }
 
-// maySkip reports whether the run may skip any time.
-func (r *run) maySkip() bool { return r.features.Has(feature.Skipping) }
-
 // isHasty reports whether the run skips all the time that it can.
-func (r *run) isHasty() bool { return r.maySkip() && !r.patient }
+func (r *run) isHasty() bool { return r.maySkip && !r.patient }
 
 // skip freezes machines for most of the coming time. It only schedules that, and the caller lets the time pass.
 func (r *run) skip(machines []sim.NodeID, length time.Duration) {
@@ -142,7 +132,7 @@ func (c friendClient) BeginWait(deadline time.Duration) *wait {
 }
 
 // Skips reports whether the run may skip any time.
-func (w *wait) Skips() bool { return w.client.workload.run.maySkip() }
+func (w *wait) Skips() bool { return w.client.workload.run.maySkip }
 
 // Pause is like [sim.Process.Sleep], but skips as much of the time as the run may.
 func (w *wait) Pause(length time.Duration) {

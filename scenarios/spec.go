@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/sim"
 )
@@ -15,8 +14,6 @@ import (
 // A spec is what the [Setup], the [Config] and the purpose of a run say together, besides the values in the setup. The
 // phases of the run ask it, so that all ways to make a run treat a setup alike. It does not change after resolve.
 type spec struct {
-	features feature.Set
-
 	stated      statedProfile
 	ownBound    time.Duration // of the setup, or 0
 	ownClients  int           // likewise
@@ -24,6 +21,8 @@ type spec struct {
 	drawsPlan   bool          // none was given
 	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
 	stopsEarly  bool          // the run is one of a search, and no saved one
+	mayRest     bool          // it may go on when its clients have finished
+	maySkip     bool          // it may freeze its machines for most of a long wait
 
 	initialGroups [][]sim.NodeID // see [Setup.Groups]; nil without those
 }
@@ -36,8 +35,8 @@ func (r *run) resolve(values Values) error {
 	if s.faulty > 0 {
 		r.servers = r.servers[:s.faulty]
 	}
+	isSteered := config.Steps != nil || r.around.Script != nil
 	r.spec = spec{
-		features:    r.usableFeatures(),
 		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
 		ownBound:    s.Bound,
 		ownClients:  s.Workload.Clients,
@@ -45,6 +44,8 @@ func (r *run) resolve(values Values) error {
 		drawsPlan:   config.Plan == nil,
 		wantsFaults: s.Faults != "calm",
 		stopsEarly:  config.Plan == nil && config.EventLimit == 0,
+		mayRest:     r.around.Purpose.Rests() && (!isSteered || r.mustRest),
+		maySkip:     r.around.Purpose != surroundings.Diagnosis,
 	}
 	if s.Done == nil && s.Missing != nil {
 		s.Done = func() bool { return s.Missing() == "" }
@@ -53,29 +54,6 @@ func (r *run) resolve(values Values) error {
 	groups, wrongGroups := r.firstGroups()
 	r.initialGroups, r.groups = groups, groups
 	return errors.Join(err, s.check(r.servers), wrongGroups)
-}
-
-// usableFeatures returns the features of the run's search, without those that its world or its purpose has no use for.
-func (r *run) usableFeatures() feature.Set {
-	config, around := &r.config, &r.around
-	features := config.features()
-	if r.onlyStock() {
-		features &^= feature.Reactions
-	}
-	if config.Plan != nil || r.setup.ownPlan != nil || len(r.servers) == 0 { // they need an entry in a drawn plan
-		features &^= feature.Offers
-	}
-	isSteered := config.Steps != nil || around.Script != nil
-	if !around.Purpose.Rests() || isSteered && !r.mustRest {
-		features &^= feature.Rest
-	}
-	switch {
-	case around.Purpose.TrustsSkips(): // such a run is never saved, so it may skip time whatever its search is
-		features |= feature.Skipping
-	case around.Purpose == surroundings.Diagnosis:
-		features &^= feature.Skipping
-	}
-	return features
 }
 
 // OwnValues returns the parameters for which the setup has a value of its own, of those that say what its system must bear. It

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -45,13 +44,13 @@ var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
 func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
-	if profile.ID != "mix" || !shape.Machines || !r.features.Has(feature.SetupStyles) || config.Choices.IsPCT() {
+	if profile.ID != "mix" || !shape.Machines || config.Choices.IsPCT() {
 		return nil
 	}
 	draw := choice.NewStream(r.source, "plan", "setup style")
 	answer := draw.N(uint64(len(setupStyles)))
 	style := setupStyles[answer]
-	if style == nil && r.features.Has(feature.ServiceStyles) && r.setup.Workload.Store == nil && r.isService() {
+	if style == nil && r.setup.Workload.Store == nil && r.isService() {
 		style = serviceStyles[answer]
 	}
 	if style == nil {

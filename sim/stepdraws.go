@@ -14,9 +14,6 @@ import (
 // has kept from an earlier run, since two IDs would then be equal. So it is no seed that a search uses.
 const freshNumbers = choice.Seed(0x6c697374_5f72616e)
 
-// numbersByIndex does the same for a list with [steplist.List.DrawsByIndex].
-const numbersByIndex = choice.Seed(1)
-
 // A drawnTopic counts the choices of a topic in one step.
 type drawnTopic struct {
 	domain, subject string
@@ -47,13 +44,14 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		draw.Value = l.base.Choose(topic, index, n)
 	case l.ended:
 		draw.Value = l.chooseUnlisted(topic, index, n)
-	case ok && topic.Own() && !l.list.DrawsByIndex:
+	case ok && topic.Own():
 		draw.Value = given % max(n, 1) // if the code has narrowed the range, its numbers must not all become the highest
 	case ok:
 		draw.Value = min(given, n-1)
 	case random:
-		const inStep = 1 << 63 // which no index reaches
-		draw.Value = l.fresh(topic, index, inStep|uint64(step.ID)<<32|uint64(draw.N), n)
+		// This index tells the draw from all others of its topic, also in the runs from which the list was made.
+		const inStep = 1 << 63 // which no ordinary index reaches
+		draw.Value = freshNumbers.Choose(topic, inStep|uint64(step.ID)<<32|uint64(draw.N), n)
 	}
 	if topic.Own() {
 		draw.Range = n
@@ -67,23 +65,14 @@ func (l *stepLog) Choose(topic *choice.Topic, index, n uint64) uint64 {
 // chooseUnlisted answers a choice that is made outside of the steps of a list.
 func (l *stepLog) chooseUnlisted(topic *choice.Topic, index, n uint64) uint64 {
 	if topic.Domain == "rand" && l.ended {
-		return l.fresh(topic, index, index, n)
+		return freshNumbers.Choose(topic, index, n)
 	}
 	listHasBegun := len(l.taken) > 0 && !l.taken[0].InTail
-	if listHasBegun && topic.Own() && !l.list.DrawsByIndex {
+	if listHasBegun && topic.Own() {
 		// Without some earlier steps, the index may be that of a number which a later step has kept.
 		return freshNumbers.Choose(topic, index, n)
 	}
 	return l.base.Choose(topic, index, n)
-}
-
-// fresh returns a random number that the list lacks. Unique tells the draw from all others of its topic, also from those
-// in the runs from which the list was made.
-func (l *stepLog) fresh(topic *choice.Topic, index, unique, n uint64) uint64 {
-	if l.list.DrawsByIndex {
-		return numbersByIndex.Choose(topic, index, n)
-	}
-	return freshNumbers.Choose(topic, unique, n)
 }
 
 // ofWorkload reports whether a choice decides on an operation of a client. Those keep their keys without a list's help.

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
@@ -26,8 +25,7 @@ import (
 // all other choices from the second, in the order in which they are made. Zeros are
 // benign. The first eight bytes of the second string are a seed for the latencies and for [sim.Env.Rand].
 //
-// An input has two runs. The first has only timed faults and no [scenarios.Setup.Rest], and choices for which no bytes
-// are left are benign. If it holds, the second has the faults and the rest of [Run], and the seed answers those choices.
+// The seed also answers the choices for which no bytes are left. The runs have the same kinds of fault as those of [Run].
 //
 // The go command saves a failing input under testdata/fuzz and runs it again with every
 // go test. It is then saved like a failure of [Run] too: as a repro file that names the
@@ -171,10 +169,9 @@ func randomInput(seed choice.Seed) fuzzInput {
 
 // fuzz runs the world with one input.
 func (p *property) fuzz(t *testing.T, input fuzzInput) {
-	result, err := input.run(func(config scenarios.Config) (*scenarios.Result, error) {
-		config.Record = requested(t).Page != ""
-		return p.runAlone(t, config)
-	})
+	config := input.config()
+	config.Record = requested(t).Page != ""
+	result, err := p.runAlone(t, config)
 	if _, ok := errors.AsType[*executor.TestError](err); ok {
 		if p.state() == executor.TestSkipped {
 			t.SkipNow()
@@ -215,6 +212,8 @@ func newByteSource(input fuzzInput) *byteSource {
 	s.drawnSource = newDrawnSource(s.seed, func(topic *choice.Topic, n uint64) uint64 {
 		return takeBytes(s.bytesFor(topic), n)
 	})
+	// Some choices come at the end of a run, such as whether it rests. The bytes seldom last so long, so the seed takes over.
+	s.spent = func(topic *choice.Topic) bool { return len(*s.bytesFor(topic)) == 0 }
 	return s
 }
 
@@ -239,41 +238,19 @@ func takeBytes(bytes *[]byte, n uint64) uint64 {
 	return scale(uint64(binary.LittleEndian.Uint16(word[:])), levels, n)
 }
 
-// run makes the runs of an input up to the first that does not hold, and returns the last one.
-func (in fuzzInput) run(run func(scenarios.Config) (*scenarios.Result, error)) (result *scenarios.Result, err error) {
-	for _, config := range in.runs() {
-		result, err = run(config)
-		if err != nil || result.Verdict != checkers.Holds {
-			break
-		}
-	}
-	return result, err
-}
-
-// runs returns the configurations of the two runs of an input. Each has a [byteSource] of its own.
-func (in fuzzInput) runs() []scenarios.Config {
-	// A saved input has no version, and one more choice would shift all its bytes. So it keeps its failure only in the run
-	// that the first search has made of it.
-	first := scenarios.Config{Source: newByteSource(in), SearchVersion: feature.FirstSearch}
-
-	// The default search has all that the Setup asks for. Some of its choices come at the end of a run, such as whether
-	// that rests. The bytes seldom last so long, so the seed takes over.
-	source := newByteSource(in)
-	source.spent = func(topic *choice.Topic) bool { return len(*source.bytesFor(topic)) == 0 }
-	current := scenarios.Config{Source: source, Mixed: true}
-
+// config returns the configuration of the run of an input.
+func (in fuzzInput) config() scenarios.Config {
 	// The guard would leave the fuzzer a fraction of its runs. The seeds before the inputs have had it.
-	current.Guard = !fuzzing()
-	return []scenarios.Config{first, current}
+	return scenarios.Config{Source: newByteSource(in), Mixed: true, Guard: !fuzzing()}
 }
 
-// withoutBytes returns a configuration that repeats one of [fuzzInput.runs], and that can be shrunk and saved.
+// withoutBytes returns a configuration that repeats the run of an input, and that can be shrunk and saved.
 func withoutBytes(r *scenarios.Result) scenarios.Config {
 	source := r.Config.Source.(*byteSource)
 	config := scenarios.Config{
 		Seed: source.seed, Choices: modeOf(source.seed),
 		Plan:  append(faults.Plan{}, r.Plan...), // a nil plan would be drawn
-		Mixed: r.Config.Mixed, SearchVersion: r.Config.SearchVersion,
+		Mixed: r.Config.Mixed,
 		Guard: len(r.Violations) > 0 && r.Violations[0].Guarded(),
 	}
 	for _, o := range source.overrides() {

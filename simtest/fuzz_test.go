@@ -56,9 +56,7 @@ func TestInputsGetWhatTheDefaultSearchHas(t *testing.T) {
 		p := newProperty(t, world)
 		failures := 0
 		for seed := range choice.Seed(100) {
-			result, err := randomInput(seed).run(func(config scenarios.Config) (*scenarios.Result, error) {
-				return p.scenario.Run(t.Context(), config)
-			})
+			result, err := p.scenario.Run(t.Context(), randomInput(seed).config())
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -12,7 +12,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
 )
 
 // fuzzFiles returns the inputs that the go command has saved for a fuzz test.
@@ -53,9 +52,7 @@ func (p *property) reportFuzzed(f *testing.F, before []string) {
 // reportInput runs an input, and reports whether that has found the failure.
 func (p *property) reportInput(f *testing.F, name string, input fuzzInput) bool {
 	f.Helper()
-	result, err := input.run(func(config scenarios.Config) (*scenarios.Result, error) {
-		return executor.Run(f.Context(), p.scenario, config)
-	})
+	result, err := executor.Run(f.Context(), p.scenario, input.config())
 	if err != nil { // the first message has said what is wrong
 		return true
 	}

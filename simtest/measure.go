@@ -4,11 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -20,9 +18,6 @@ func (p *property) measure(t *testing.T) {
 	defer stop()
 	h := p.newHunt()
 	h.Seeds = p.settings.seeds
-	if os.Getenv("SEEDBED_INTERNAL_BASELINE_SEARCH") != "" { // for the comparison in docs/measurements/search.md
-		h.Config.SearchVersion = feature.FirstSearch
-	}
 	if p.settings.length > 0 {
 		_, _ = h.Builds(ctx) // before the time begins; the hunts report an error
 		ctx, stop = context.WithTimeout(ctx, p.settings.length)

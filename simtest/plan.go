@@ -7,8 +7,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/base/feature"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -99,7 +97,6 @@ func planSeed(rt *rapid.T) (seed choice.Seed) {
 func mixedPlan(seed choice.Seed, shape faults.Shape, kinds []string) faults.Plan {
 	const tries = 20
 	mix, _ := faults.FindProfile("mix")
-	friend.Of(&shape).KeepTo(feature.OfSearch(feature.SearchByTimers)) // the files of rapid have only the seed, and no version
 	unwanted := func(e faults.Entry) bool { return !slices.Contains(kinds, faults.KindOf(e.Fault)) }
 	for i := range choice.Seed(tries) {
 		plan := slices.DeleteFunc(mix.Draw(seed+i, shape), unwanted)

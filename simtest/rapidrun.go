@@ -9,7 +9,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
@@ -91,7 +90,7 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	if world == nil {
 		rt.Fatal("the function returns no world")
 	}
-	first, search := firstSeed(withoutLog(rt, "first seed"))
+	first := firstSeed(withoutLog(rt, "first seed"))
 	if s.failed == nil && s.held > 0 && !s.lastStart.IsZero() && time.Now().After(s.lastStart) {
 		return // it does not count, so the verdict says that the time has run out
 	}
@@ -99,9 +98,6 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	p.setWorld(world)
 	h := p.newHunt()
 	h.From, h.Seeds = first, uint64(s.seeds)
-	if search != feature.CurrentSearch {
-		h.Config.SearchVersion = search
-	}
 	h.Process = nil   // another process would draw another world
 	if s.t.Failed() { // rapid is making its last check, and the test can tell nothing more about the runs
 		h.Test = nil
@@ -142,20 +138,18 @@ func (s *drawnSearch) check(rt *rapid.T) {
 }
 
 // firstSeed draws the first seed of a check. Those of about 2^30 are equally likely, so more checks bring new runs.
-//
-// A file of rapid has no version. It keeps its run because its length says which version of the search it was saved with.
-func firstSeed(rt *rapid.T) (first uint64, search int) {
+func firstSeed(rt *rapid.T) uint64 {
 	const seedBits = 30
-	first = uniform(rt, 1<<seedBits) // which has only maxBits bits, the highest
-	if !canDraw(rt) {                // a file that a release up to bc56e20e has saved ends here
-		return first, feature.SearchByTimers
+	first := uniform(rt, 1<<seedBits) // which has only maxBits bits, the highest
+	if !canDraw(rt) {                 // some stored files end here
+		return first
 	}
 	for position := seedBits - maxBits - 1; position >= 0; position-- {
 		if bit.Draw(rt, "") {
 			first += 1 << position
 		}
 	}
-	return first, feature.CurrentSearch
+	return first
 }
 
 // canDraw draws a bit, and reports false if rapid is repeating numbers and has none left. It says that with a panic.

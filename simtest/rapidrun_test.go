@@ -8,20 +8,13 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
 func TestFirstSeedsHardlyRepeat(t *testing.T) {
 	const checks = 2000
-	seeds := rapid.Custom(func(rt *rapid.T) uint64 {
-		first, search := firstSeed(rt)
-		if search != feature.CurrentSearch {
-			t.Errorf("a new check has search %d", search)
-		}
-		return first
-	})
+	seeds := rapid.Custom(firstSeed)
 	seen := make(map[uint64]bool)
 	for i := range checks {
 		seen[seeds.Example(i)] = true
@@ -38,12 +31,11 @@ func TestFirstSeedOfAnOldFileStays(t *testing.T) {
 		numbers = binary.LittleEndian.AppendUint64(numbers, number)
 	}
 	var got uint64
-	var search int
 	t.Run("replay", func(t *testing.T) { // which rapid skips if the numbers don't suffice
-		rapid.MakeFuzz(func(rt *rapid.T) { got, search = firstSeed(rt) })(t, numbers)
+		rapid.MakeFuzz(func(rt *rapid.T) { got = firstSeed(rt) })(t, numbers)
 	})
-	if want := uint64(0b10000011 << 22); got != want || search != feature.SearchByTimers {
-		t.Errorf("the first seed is %d in search %d, want %d in the search of that release", got, search, want)
+	if want := uint64(0b10000011 << 22); got != want {
+		t.Errorf("the first seed is %d, want %d", got, want)
 	}
 }
 

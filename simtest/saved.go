@@ -175,7 +175,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		p.outdated = file
 		p.fail(t, failureOf(replay), fmt.Sprintf("%s still fails: its own run holds, but %s", userPath(file), replay.Renewal), command)
 		p.outdated = ""
-		t.Logf("Keep the new file in place of the old one: rm %s%s", quote(userPath(file)), caveatLine(replay))
+		t.Logf("Keep the new file in place of the old one: rm %s", quote(userPath(file)))
 		return true, ""
 	case replay.Result.Verdict == checkers.Violated && request.Shrink:
 		p.fail(t, failureOf(replay), userPath(file)+" still fails", command)

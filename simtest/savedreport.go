@@ -49,7 +49,7 @@ func (p *property) recordReplay(t testing.TB, replay *replayer.Replay) (recorded
 func (p *property) reportSaved(t testing.TB, file string, repro *store.Repro, replay *replayer.Replay, run recorded) {
 	t.Helper()
 	account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
-	what := userPath(file) + " still fails" + partThatHolds(repro, replay) + caveatLine(replay)
+	what := userPath(file) + " still fails" + partThatHolds(repro, replay)
 	if repro.Violation == nil {
 		what = userPath(file) + " fails, but its run held when it was saved"
 	}
@@ -63,14 +63,6 @@ func (p *property) reportSaved(t testing.TB, file string, repro *store.Repro, re
 	t.Error(report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files))
 	p.noteFailure(account, "A saved failure that still fails", p.fileCommand)
 	p.debug(t, run.Result, reported)
-}
-
-// caveatLine returns what a reader should know before the report of a saved failure, after a line break; or "".
-func caveatLine(replay *replayer.Replay) string {
-	if replay.Caveat == "" {
-		return ""
-	}
-	return "\n" + readable(replay.Caveat)
 }
 
 // partThatHolds continues "still fails" if only one of the two runs of a file does.

@@ -76,14 +76,12 @@ func TestEmptyAndZeroInputsGiveBenignRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, in := range []fuzzInput{{}, {make([]byte, 100), make([]byte, 100)}} {
-		for _, config := range in.runs() {
-			result, err := p.scenario.Run(t.Context(), config)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if len(result.Plan) > 0 || result.Hash != benign.Hash {
-				t.Errorf("%d bytes: a plan of %d, hash %v, want none and %v", len(in.plan), len(result.Plan), result.Hash, benign.Hash)
-			}
+		result, err := p.scenario.Run(t.Context(), in.config())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(result.Plan) > 0 || result.Hash != benign.Hash {
+			t.Errorf("%d bytes: a plan of %d, hash %v, want none and %v", len(in.plan), len(result.Plan), result.Hash, benign.Hash)
 		}
 	}
 }
@@ -94,18 +92,16 @@ func TestConfigOfByteSourceRepeatsRun(t *testing.T) {
 		p := newProperty(t, worlds[rapid.IntRange(0, len(worlds)-1).Draw(rt, "world")])
 		bytes := rapid.SliceOfN(rapid.Byte(), 8, -1)
 		input := fuzzInput{bytes.Draw(rt, "plan"), bytes.Draw(rt, "choices")}
-		for _, config := range input.runs() {
-			first, err := p.scenario.Run(t.Context(), config)
-			if err != nil {
-				rt.Fatal(err)
-			}
-			second, err := p.scenario.Run(t.Context(), withoutBytes(first))
-			if err != nil {
-				rt.Fatal(err)
-			}
-			if first.Hash != second.Hash || first.Verdict != second.Verdict {
-				rt.Fatalf("search %d: %v %v, then %v %v", config.SearchVersion, first.Hash, first.Verdict, second.Hash, second.Verdict)
-			}
+		first, err := p.scenario.Run(t.Context(), input.config())
+		if err != nil {
+			rt.Fatal(err)
+		}
+		second, err := p.scenario.Run(t.Context(), withoutBytes(first))
+		if err != nil {
+			rt.Fatal(err)
+		}
+		if first.Hash != second.Hash || first.Verdict != second.Verdict {
+			rt.Fatalf("%v %v, then %v %v", first.Hash, first.Verdict, second.Hash, second.Verdict)
 		}
 	})
 }

@@ -6,7 +6,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
@@ -62,19 +61,4 @@ func TestSweepAppendsToATornRecord(t *testing.T) {
 		}
 	}
 	t.Errorf("all plans of %d places hold", len(calm.Places))
-}
-
-// A saved hunt goes on with the search that it began with. The sums are those that the code had while each version was current.
-func TestEarlierSearchesKeepTheirRuns(t *testing.T) {
-	for version, want := range map[int]sim.Hash{2: 0x768b951b90809e01, 3: 0xc670c99da746a27a} {
-		var sum sim.Hash
-		for _, name := range []string{"raft-membership", "tendermint-stale-pol", "kube-stale-list", "snaplog-torn-tail"} {
-			for seed := range uint64(40) {
-				sum += mustRun(t, scenarioOf(t, name), scenarios.Config{Seed: seed, Mixed: true, SearchVersion: version}).Hash
-			}
-		}
-		if sum != want {
-			t.Errorf("version %d: the hashes add up to %#x, want %#x", version, uint64(sum), uint64(want))
-		}
-	}
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/dev/plainpostgres"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -14,8 +13,8 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// BenchmarkSearches measures the CPU time of three searches of each service, with all processes that they start: one that
-// passes, one that passes as it did in release cda66467, and one that fails, up to its report.
+// BenchmarkSearches measures the CPU time of two searches of each service, with all processes that they start: one that
+// passes, and one that fails, up to its report.
 func BenchmarkSearches(b *testing.B) {
 	for _, s := range services {
 		b.Run(s.name, func(b *testing.B) {
@@ -24,18 +23,16 @@ func BenchmarkSearches(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			var passing, waiting, failing time.Duration
+			var passing, failing time.Duration
 			for b.Loop() {
 				release := executor.KeepProcesses()
-				for seed := range uint64(seeds) { // in turns, since the speed of a computer varies
-					passing += cpuTimeOf(func() { pass(b, correct, seed, 0) })
-					waiting += cpuTimeOf(func() { pass(b, correct, seed, feature.SearchByType) })
+				for seed := range uint64(seeds) {
+					passing += cpuTimeOf(func() { pass(b, correct, seed) })
 				}
 				release()
 				failing += cpuTimeOf(func() { fail(b, s) })
 			}
 			b.ReportMetric(passing.Seconds()/float64(b.N), "passing-cpu-s")
-			b.ReportMetric(float64(passing)/float64(waiting), "passing/version-2")
 			b.ReportMetric(float64(failing)/float64(passing), "failing/passing")
 		})
 	}
@@ -47,8 +44,8 @@ func cpuTimeOf(f func()) time.Duration {
 	return plainpostgres.CPUTime() - before
 }
 
-func pass(b *testing.B, s *scenarios.Scenario, seed uint64, searchVersion int) {
-	config := scenarios.Config{Seed: seed, Mixed: true, SearchVersion: searchVersion}
+func pass(b *testing.B, s *scenarios.Scenario, seed uint64) {
+	config := scenarios.Config{Seed: seed, Mixed: true}
 	r, err := executor.Run(b.Context(), s, config)
 	if err != nil {
 		b.Fatal(err)

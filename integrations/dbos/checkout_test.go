@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/dev/released"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
@@ -48,7 +47,7 @@ func TestCheckout(t *testing.T) { released.Run(t, 12, checkout, staysPending) }
 func TestFailuresRemain(t *testing.T) { released.KnownFailures(t, checkout, "dbos-*") }
 
 // failing is a run with eight faults that shows the finding.
-var failing = scenarios.Config{Seed: 35, Mixed: true, SearchVersion: feature.SearchByType}
+var failing = scenarios.Config{Seed: 35, Mixed: true}
 
 // The time of a test may run out while its failure is shrunk.
 func TestReportOfAnUnfinishedShrink(t *testing.T) {

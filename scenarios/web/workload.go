@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -66,7 +65,7 @@ func (l *workload) client(c *scenarios.Client) {
 	if l.original != nil {
 		u.replay()
 	} else {
-		u.onlyBatches = l.Batch != nil && friend.Of(c).Has(feature.BatchClients) && u.oneIn(2, "only batches")
+		u.onlyBatches = l.Batch != nil && u.oneIn(2, "only batches")
 		c.Each(u.operate)
 	}
 	l.finished++

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
@@ -84,10 +83,9 @@ var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *dr
 	if f.Then == "slow" || f.Then == "unanswered" && d.N(2) == 1 {
 		f.By = Duration(50 * time.Millisecond << variant)
 	}
-	// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect. This takes no further
-	// choice, which would change the entries that a seed draws after this one.
+	// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect.
 	refusal := f.Then == "503" || f.Then == "429"
-	if refusal && variant >= 4 && d.shape.has(feature.AmbiguousStatuses) {
+	if refusal && variant >= 4 {
 		f.Handled = f.Then == "429" || variant >= 7
 		f.Then = ambiguousStatuses[variant%3]
 	}

@@ -76,6 +76,9 @@ func (e *Entry) UnmarshalJSON(data []byte) error {
 	for _, name := range []string{"at", "for", "fault"} {
 		delete(fields, name)
 	}
+	if kind.ID == "react" {
+		delete(fields, "byType") // stored plans may have it, and it has no meaning today
+	}
 	if err := kind.checkFields(fields); err != nil {
 		return fmt.Errorf("%s: %w", head.Fault, err)
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -20,21 +19,20 @@ type style struct {
 	api      bool   // it is only for worlds with an outside API
 	needs    string // a kind of fault without which it would be calm
 	pct      int    // how many of four runs are PCT runs, in addition
-	yields   int    // how many of eight runs of nodes have faults that react instead
 	profile  func(d *choice.Stream, a *Allowance) Profile
 }
 
-// styles are for machines, and for nodes in earlier versions of the search or without faults that react. See [nodeStyles].
+// styles are for machines, and for nodes without faults that react. See [nodeStyles].
 var styles = []style{
-	{weight: 2, yields: 6, pct: 1, profile: named("swarm")},
-	{weight: 4, yields: 4, profile: named("chaos")},
-	{weight: 5, yields: 6, profile: rollingStyle},
-	{weight: 4, yields: 5, needs: "crash", profile: crashStyle},
-	{weight: 1, yields: 4, profile: func(d *choice.Stream, a *Allowance) Profile { return oneOf(d, fitting(a)) }},
-	{weight: 3, yields: 5, needs: "delay", profile: func(*choice.Stream, *Allowance) Profile {
+	{weight: 2, pct: 1, profile: named("swarm")},
+	{weight: 4, profile: named("chaos")},
+	{weight: 5, profile: rollingStyle},
+	{weight: 4, needs: "crash", profile: crashStyle},
+	{weight: 1, profile: func(d *choice.Stream, a *Allowance) Profile { return oneOf(d, fitting(a)) }},
+	{weight: 3, needs: "delay", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "jitter", generators: []generator{jitter}}
 	}},
-	{weight: 3, yields: 5, needs: "delay", pct: 4, profile: named("calm")},
+	{weight: 3, needs: "delay", pct: 4, profile: named("calm")},
 	{weight: 6, machines: true, profile: machineStyle},
 	{weight: 2, machines: true, needs: "preempt", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "single", generators: []generator{preemptions}}
@@ -64,8 +62,12 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 		p, _ = FindProfile("restart")
 		return p, mode
 	}
-	if !shape.Machines && shape.has(feature.TimerStyles) && a.permits("react") {
+	if !shape.Machines && a.permits("react") {
 		return a.pickForNodes(source)
+	}
+	p, reacts := pickReacting(source, a)
+	if reacts {
+		return p, mode
 	}
 	d := choice.NewStream(source, "plan", "mix")
 	var weighted []*style
@@ -76,11 +78,7 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
 		}
 	}
-	s := weighted[d.N(uint64(len(weighted)))]
-	if reacts, ok := pickReacting(source, a, s.yields); ok {
-		return reacts, mode
-	}
-	return s.pick(d, a)
+	return weighted[d.N(uint64(len(weighted)))].pick(d, a)
 }
 
 // pick draws the profile of a run in this style, and how that makes its choices.

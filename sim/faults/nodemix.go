@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -12,7 +11,7 @@ import (
 // The profile "mix" gives each run of nodes one of these styles. Each finds its own class of bugs ten times as often as the
 // whole mix, or more, and loses most of that if it is combined with another one.
 //
-// The weights are percentages. They are flatter than the best ones for the known bugs, since other systems have other bugs.
+// The weights are flatter than the best ones for the known bugs, since other systems have other bugs.
 
 // timedNodeStyles have the kinds of fault that no reaction injects.
 var timedNodeStyles = []style{
@@ -40,10 +39,17 @@ var nodeStyles = []reactStyle{
 	{"rounds", 5, "hide", 3, roundsStyle, nil},
 }
 
+// deepStyles have a tenth of the runs for each entry. They need a chain of several faults, and so get more runs than the
+// others. An entry that is nil, or does not fit the world, leaves its runs to the styles above.
+var deepStyles = [10]*reactStyle{8: &pivots, 9: &pivots}
+
+var pivots = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: pivotsStyle}
+
 // pickForNodes is [Allowance.pick] for a world without machines.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
-	if a.picksPivots(source) {
-		p = pivotsStyle.profile(choice.NewStream(source, "plan", "mix"))
+	deep := deepStyles[choice.NewStream(source, "plan", "pivots").N(uint64(len(deepStyles)))]
+	if deep != nil && deep.fits(a) {
+		p = deep.profile(choice.NewStream(source, "plan", "mix"))
 		p.zoned = true
 		return p, mode
 	}
@@ -65,13 +71,6 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 	}
 	p.zoned = true
 	return p, mode
-}
-
-// picksPivots draws whether a run has the [pivotsStyle], as a fifth of them do. That has a choice of its own, so that the other
-// seeds have the same runs with and without it.
-func (a *Allowance) picksPivots(source choice.Source) bool {
-	possible := a.shape.has(feature.Pivots) && a.shape.Nodes >= pivotsStyle.servers && a.permitsReaction(pivotsStyle.needs)
-	return possible && choice.NewStream(source, "plan", "pivots").N(5) == 4
 }
 
 // profile draws the profile of a run in a style of [nodeStyles].
@@ -101,7 +100,7 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 // withKills adds kills just after operations on the disk to half of the runs, if the test asks for kills. One at a random
 // time hardly ever comes between a write and its sync, and only then does it leave something else than a crash.
 func (d *draw) withKills(rules []React) []React {
-	if !d.shape.has(feature.Pivots) || !d.allowed.permitsReaction("kill") || d.N(2) == 0 {
+	if !d.allowed.permitsReaction("kill") || d.N(2) == 0 {
 		return rules
 	}
 	kill := d.everyNowAndThen("kill", "all", among[time.Duration](d, 48, 500))
@@ -113,7 +112,7 @@ func (d *draw) withKills(rules []React) []React {
 // leaves a deposed leader, or gets stuck at it with a write.
 func (d *draw) drawSides(rules []React) {
 	partitions := func(f React) bool { return f.Then == "partition" || f.Then == "repartition" }
-	if !d.shape.has(feature.Pivots) || d.allowed.Excludes("clientcut") || !slices.ContainsFunc(rules, partitions) || d.N(3) < 2 {
+	if d.allowed.Excludes("clientcut") || !slices.ContainsFunc(rules, partitions) || d.N(3) < 2 {
 		return
 	}
 	for i := range rules {

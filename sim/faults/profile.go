@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/base/feature"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -25,8 +23,6 @@ type Profile struct {
 
 // A Shape describes the cluster and the run that a plan is made for.
 type Shape struct {
-	shapeDoor //lint:ignore U1000 only friend.Of uses it
-
 	Nodes        int           // number of nodes; their IDs are 1 to Nodes
 	Span         time.Duration // how long faults may happen
 	Kinds        []string      // message types that faults may select
@@ -68,21 +64,7 @@ type Shape struct {
 	MaxDrift  int           // drift of clocks, fast or slow, in parts per million; default [DefaultMaxDrift]
 	MaxOffset time.Duration // error of wall clocks
 	MaxDelay  time.Duration // of one delay, stall of a connection or pause of a client
-
-	lacks feature.Set // see [friendShape.KeepTo]
 }
-
-// A friendShape has the methods of a [Shape] that only package scenarios calls: see [friend.Of].
-type friendShape struct{ shape *Shape }
-
-type shapeDoor = friend.Door[friendShape]
-
-func (friendShape) For(s *Shape) friendShape { return friendShape{s} }
-
-// KeepTo makes profiles and sweeps use only some features, as an earlier version of the search did.
-func (s friendShape) KeepTo(features feature.Set) { s.shape.lacks = feature.All &^ features }
-
-func (s *Shape) has(f feature.Set) bool { return s.lacks&f == 0 }
 
 // A generator draws entries of one kind.
 type generator struct {

@@ -61,7 +61,6 @@ type React struct {
 	Nodes   []sim.NodeID   `json:"nodes" doc:"the servers to which it reacts"`
 	Disks   bool           `json:"disks,omitempty" doc:"whether it reacts to operations on disks and to system calls, instead of messages and points"`
 	MaxDown int            `json:"maxDown,omitempty" doc:"it never leaves more servers down, paused or partitioned from the others" range:"1..1000000"`
-	ByType  bool           `json:"byType,omitempty" doc:"whether all messages of a type are alike to it, although that is an envelope for several kinds"`
 	Timeout Duration       `json:"timeout,omitempty" doc:"the timeout that lately and lasts are meant for; they are scaled if the timers of the servers show another one" range:"1ms..876000h"`
 	Zones   [][]sim.NodeID `json:"zones,omitempty" doc:"groups of servers that are struck together"`
 	Sides   bool           `json:"sides,omitempty" doc:"whether each client reaches only one side of its partitions"`

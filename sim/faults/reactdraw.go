@@ -8,27 +8,16 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// pickReacting draws whether a run of the mix has faults that react, and returns its profile. It has choices of its own,
-// so that the other seeds have the same runs with and without them.
-func pickReacting(source choice.Source, a *Allowance, eighths int) (p Profile, ok bool) {
-	if !a.permits("react") {
-		return p, false
-	}
-	d := choice.NewStream(source, "plan", "reacting")
-	if a.shape.Machines {
-		return reactingMachines(d, a)
-	}
-	if int(d.N(8)) < 8-eighths {
-		return p, false
-	}
-	return reactingNodes(d, a)
+// fits reports whether a world has the servers and allows the faults that the style needs.
+func (s *reactStyle) fits(a *Allowance) bool {
+	return a.shape.Nodes >= s.servers && a.permitsReaction(s.needs)
 }
 
 // weightedStyles returns those styles that are allowed, each as often as its weight.
 func weightedStyles(styles []reactStyle, a *Allowance) (weighted []*reactStyle) {
 	for i := range styles {
 		style := &styles[i]
-		if a.shape.Nodes >= style.servers && a.permitsReaction(style.needs) {
+		if style.fits(a) {
 			weighted = append(weighted, slices.Repeat([]*reactStyle{style}, style.weight)...)
 		}
 	}
@@ -43,24 +32,6 @@ func (s *reactStyle) drawExtras(d *choice.Stream) (generators []generator) {
 		}
 	}
 	return generators
-}
-
-// reactingNodes draws the profile of a run in one of the [reactStyles].
-func reactingNodes(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
-	weighted := weightedStyles(reactStyles, a)
-	if len(weighted) == 0 {
-		return p, false
-	}
-	style := weighted[d.N(uint64(len(weighted)))]
-	rules := func(d *draw) []React {
-		// A span has dozens of timeouts in most tests, but not in all.
-		scaled := *d
-		scaled.shape.Span = d.shape.Span / 4 * among[time.Duration](d, 4, 4, 4, 4, 4, 4, 1, 8)
-		return style.rules(&scaled)
-	}
-	p = Profile{ID: "react", Summary: style.name, generators: []generator{reacting(rules), powerLoss}}
-	p.generators = append(p.generators, style.drawExtras(d)...)
-	return p, true
 }
 
 // reacting returns a generator of those rules that the shape allows. They last for the whole run.

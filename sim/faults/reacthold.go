@@ -33,7 +33,7 @@ func (o *occasion) hold(p *friend.Pass) {
 	if p.Operation == "incoming" {
 		held.receiver = p.Node
 	} else if r.fromServer(p) && o.dice.roll(2) == 1 {
-		held.request = o.causeOf(p)
+		held.request = p.CauseKind
 	}
 	held.events = 1 + o.dice.roll(1<<o.dice.roll(4))
 	o.await(held, time.Duration(o.Lasts), p)

@@ -181,7 +181,7 @@ func (o *occasion) interrupt(p *friend.Pass) {
 	f.Then, f.Lasts = "crash", Duration(o.length())
 	f.After = f.Operation != "point"
 	// A crash after an operation on the disk takes effect at the next one that is watched, and a plain plan watches fewer.
-	if o.Disks && o.keepsToPlan() {
+	if o.Disks && !o.in.world.HasMachines() {
 		f.After = false
 	}
 	if !o.strikeHere(f, p) {

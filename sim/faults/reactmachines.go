@@ -67,8 +67,12 @@ var clusterReactions = []string{"partition", "partition", "pause", "reset", "sta
 // reactingOneIn is how rare such runs are in the mix.
 const reactingOneIn = 6
 
-// reactingMachines is [pickReacting] for a world with machines.
-func reactingMachines(d *choice.Stream, a *Allowance) (p Profile, ok bool) {
+// pickReacting draws whether a run with machines has faults that react, and returns its profile.
+func pickReacting(source choice.Source, a *Allowance) (p Profile, ok bool) {
+	if !a.permits("react") {
+		return p, false
+	}
+	d := choice.NewStream(source, "plan", "reacting")
 	if d.N(reactingOneIn) != 1 {
 		return p, false
 	}

@@ -15,7 +15,6 @@ type reactor struct {
 	in      *Injector
 	began   time.Duration // from when passes are counted
 	unwatch func()        // nil while it does not watch
-	byType  bool          // as its first rule says
 	rules   []*rule
 	version int         // of rules
 	sources [][]*source // by node
@@ -83,7 +82,7 @@ func (r *reactor) add(added *rule) {
 	if len(r.rules) == 0 {
 		clear(r.sources)
 		clear(r.byCause)
-		r.began, r.byType = r.in.world.Now(), added.ByType
+		r.began = r.in.world.Now()
 		r.zoning = newZoning(added.Zones)
 		r.unwatch = friend.Of(r.in.world).AtMessages(r.observe)
 	}
@@ -111,7 +110,7 @@ func (r *reactor) observe(p *friend.Pass) {
 	if r.step != p.Step {
 		r.step, r.struck = p.Step, r.struck[:0]
 	}
-	t := s.triggerOf(r.causeOf(p))
+	t := s.triggerOf(p.CauseKind)
 	if t.count == 0 || t.step != p.Step {
 		r.beginOccasion(s, t, p)
 	}
@@ -146,7 +145,7 @@ func (r *reactor) sourceOf(p *friend.Pass) *source {
 	if p.Name == "" && r.in.world.HasMachines() {
 		return r.sourceOfCall(p)
 	}
-	if r.byType || p.Kind == "" {
+	if p.Kind == "" {
 		return r.sourceNamed(p, p.Name)
 	}
 	// Some messages of an envelope may have no label. A [Place] with the name of the type counts all of them.
@@ -157,14 +156,6 @@ func (r *reactor) sourceOf(p *friend.Pass) *source {
 		}
 	}
 	return r.sourceNamed(p, p.Kind)
-}
-
-// causeOf returns what the running handler handles.
-func (r *reactor) causeOf(p *friend.Pass) string {
-	if r.byType {
-		return p.Cause
-	}
-	return p.CauseKind
 }
 
 // sourceNamed returns nil if the node has too many sources.
@@ -208,7 +199,7 @@ func (r *reactor) isScarce(s *source) bool {
 
 // fromServer reports whether the running handler is that of a message between servers.
 func (r *reactor) fromServer(p *friend.Pass) bool {
-	request := func(s *source) bool { return s.Operation == "incoming" && s.In == r.causeOf(p) }
+	request := func(s *source) bool { return s.Operation == "incoming" && s.In == p.CauseKind }
 	return p.Cause != "timer" && p.Cause != "start" && !slices.ContainsFunc(r.sources[p.Node], request)
 }
 

@@ -224,7 +224,7 @@ func (s *pivoting) observeStep(src *source, p *friend.Pass) {
 		return
 	}
 
-	step := sceneStep{src.In, s.causeOf(p), toClient}
+	step := sceneStep{src.In, p.CauseKind, toClient}
 	if slices.Contains(s.steps, step) {
 		if s.served { // this quorum has shown all that it can
 			patience /= 20
@@ -305,7 +305,7 @@ func (s *pivoting) spare() int {
 }
 
 // pivotsStyle has no other fault of the network, since a bare quorum has nothing to spare.
-var pivotsStyle = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: func(d *draw) []React {
+func pivotsStyle(d *draw) []React {
 	then := among(d, "pivot", "topple")
 	if !d.allowed.permitsReaction(then) {
 		then = "pivot"
@@ -313,7 +313,7 @@ var pivotsStyle = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: 
 	f := d.reactToAll(then, "all")
 	f.Lately, f.Lasts = d.partOfSpan(timeoutsInSpan), d.partOfSpan(1)
 	return []React{f}
-}}
+}
 
 // cuedPace keeps clients idle, so that there are some to wake.
 var cuedPace = generator{kind: "steady", make: noFault, series: func(d *draw) Plan {

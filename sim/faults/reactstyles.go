@@ -16,17 +16,6 @@ type reactStyle struct {
 	extras  [][]generator // each is added to half of its runs
 }
 
-// reactStyles are those of the search up to version 3.
-var reactStyles = []reactStyle{
-	{"leaders", 5, "partition", 2, leadersStyle, [][]generator{{lightJitter}, clockGenerators}},
-	{"cuts", 2, "partition", 2, cutsStyle, [][]generator{{lightJitter}, clockGenerators}},
-	{"quorums", 5, "repartition", 2, quorumsStyle, [][]generator{clockGenerators}},
-	{"amnesia", 6, "outlive", 2, amnesiaStyle, nil},
-	{"restarts", 5, "restart", 1, restartsStyle, [][]generator{{heavyJitter}, diskGenerators}},
-	{"fates", 3, "delay", 1, fatesStyle, [][]generator{{heavyJitter}, clockGenerators}},
-	{"stragglers", 2, "delay", 1, stragglersStyle, [][]generator{clockGenerators}},
-}
-
 // leadersStyle cuts off each new leader before it can finish what it has begun.
 func leadersStyle(d *draw) []React {
 	elected := d.reactToAll(among(d, "partition", d.partialCut()), "broadcast")

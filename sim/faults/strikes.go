@@ -56,9 +56,7 @@ func soon(now time.Duration) time.Duration {
 // strikeAt injects an entry that begins in the future, unless too many servers would be down. It returns a function that
 // ends the fault early, or nil.
 func (r *rule) strikeAt(e Entry) (end func()) {
-	if r.keepsToPlan() {
-		e.At = r.afterHandlers(e)
-	}
+	e.At = r.afterHandlers(e)
 	if !r.admit(e) {
 		return nil
 	}
@@ -92,10 +90,6 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 	})
 	return end
 }
-
-// keepsToPlan reports whether the rule avoids the two sorts of crash that a plain plan does not repeat exactly. Stored rules
-// from before [React.Timeout] have those, and must keep their runs.
-func (r *rule) keepsToPlan() bool { return r.Timeout > 0 }
 
 // afterHandlers returns when an entry can begin. A handler that waits for its disk runs ahead of the world's time, so another
 // node may already have got past the moment of a crash. In a plan that crash would have interrupted it.

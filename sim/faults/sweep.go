@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -40,7 +39,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 			return
 		}
 		in, exact := p.Where()
-		if p.Kind != "" && shape.has(feature.Envelopes) {
+		if p.Kind != "" {
 			in = p.Kind
 		}
 		place := Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in}
@@ -49,7 +48,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		}
 		s := known[key{place, exact}]
 		if s == nil {
-			s = &site{first: place, stack: exact, tears: p.Tearable && shape.has(feature.TornSweeps)}
+			s = &site{first: place, stack: exact, tears: p.Tearable}
 			known[key{place, exact}], sites = s, append(sites, s)
 		}
 		s.passes = append(s.passes, pass{counts[place], p.Now - origin})

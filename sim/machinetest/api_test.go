@@ -126,18 +126,15 @@ func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
 	}
 }
 
-func TestFirstSearchHasNoAmbiguousStatuses(t *testing.T) {
+func TestSearchDrawsAmbiguousStatuses(t *testing.T) {
 	s := payOrders(true, func(int) bool { return false })
-	for version, want := range []bool{true, false} {
-		found := false
-		for seed := range uint64(30) {
-			plan := mustRun(t, s, scenarios.Config{Seed: seed, SearchVersion: version, EventLimit: 1}).Plan
-			found = found || strings.Contains(fmt.Sprint(plan), "but answer it with 50")
-		}
-		if found != want {
-			t.Errorf("search version %d draws them: %v", version, found)
+	for seed := range uint64(30) {
+		plan := mustRun(t, s, scenarios.Config{Seed: seed, EventLimit: 1}).Plan
+		if strings.Contains(fmt.Sprint(plan), "but answer it with 50") {
+			return
 		}
 	}
+	t.Error("no plan has one")
 }
 
 func serveStatuses() {

@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -256,7 +255,6 @@ func TestLateFaultsNeedAnOpenSetup(t *testing.T) {
 		"outage":    func(r run) { r.Without = append(r.Without, "outage") },
 		"its kinds": func(r run) { r.Without = append(r.Without, "crash", "kill", "reset", "api", "diskfull") },
 		"profile":   func(r run) { r.Faults = "crash" },
-		"version":   func(r run) { r.SearchVersion = feature.SearchByTimers },
 	} {
 		o := slowOutbox{schedule: onTicker(10 * time.Second), change: func(s *scenarios.Setup) { change(run{s, new(scenarios.Config)}) }}
 		hasWaited := false

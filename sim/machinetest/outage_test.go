@@ -180,7 +180,6 @@ func TestOutageNeedsAnOpenSetup(t *testing.T) {
 		"reliable":  func(r run) { r.Without, r.Reliable = []string{"isolate"}, []sim.NodeID{1, 2} },
 		"profile":   func(r run) { r.Faults = "crash" },
 		"parameter": func(r run) { r.Parameters = map[string]string{"span": "5s"} },
-		"version":   func(r run) { r.SearchVersion = 1 },
 	} {
 		config := inStyle(outageStyle, 1)
 		change(run{new(scenarios.Setup), &config})

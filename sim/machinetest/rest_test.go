@@ -13,7 +13,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -138,9 +137,8 @@ func TestEachKindOfCheckSeesALateRetry(t *testing.T) {
 
 func TestRestCostsFewEvents(t *testing.T) {
 	s := pollerService(web.Service{}, func(*poller) {}, nil)
-	earlier := resting()
-	earlier.SearchVersion = feature.SearchByType
-	with, without := mustRun(t, s, resting()), mustRun(t, s, earlier)
+	restless := pollerService(web.Service{}, func(*poller) {}, func(_ *poller, setup *scenarios.Setup) { setup.Rest = -1 })
+	with, without := mustRun(t, s, resting()), mustRun(t, restless, resting())
 	mustEnd(t, with, "holds", "1 run idled for 15m0s before the final check")
 	if with.Simulated < 15*time.Minute || without.Simulated > time.Minute || with.Counts.Events > 2*without.Counts.Events {
 		t.Errorf("%d events in %v with a rest, and %d in %v without", with.Counts.Events, with.Simulated,

@@ -9,7 +9,7 @@ import (
 	"seedbed.example/scenarios"
 )
 
-func TestDefaultSearchFindsWhatItsFirstVersionMisses(t *testing.T) {
+func TestDefaultSearchFindsWhatTimedFaultsMiss(t *testing.T) {
 	const runs = 400
 	for name, s := range map[string]*scenarios.Scenario{
 		"rare location":            compactingLog(true),
@@ -19,16 +19,16 @@ func TestDefaultSearchFindsWhatItsFirstVersionMisses(t *testing.T) {
 		"torn write":               nameLog{bug: "keeps a torn write"}.scenario(),
 		"failed read":              nameLog{bug: "ignores a failed read"}.scenario(),
 	} {
-		var failures [2]int // by version
-		for version := range failures {
+		var failures [2]int // of the profiles "mix" and "swarm"
+		for i := range failures {
 			for seed := range uint64(runs) {
-				r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true, SearchVersion: version})
+				r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: i == 0})
 				if r.Verdict == checkers.Violated {
-					failures[version]++
+					failures[i]++
 				}
 			}
 		}
-		t.Logf("%s: %d of %d runs fail, and %d with version 1", name, failures[0], runs, failures[1])
+		t.Logf("%s: %d of %d runs fail, and %d with timed faults", name, failures[0], runs, failures[1])
 		if failures[0] <= 3*failures[1] {
 			t.Errorf("%s: want more than three times as many failures", name)
 		}

@@ -184,10 +184,6 @@ type List struct {
 	// Without has the [Implicit] kinds of fault that the run lacks, although its setup may allow them.
 	Without []string `json:"without,omitempty"`
 
-	// DrawsByIndex marks a list from a repro file of version 4. Its run stays as it was saved, although the random numbers
-	// that the list lacks may then repeat those that it has.
-	DrawsByIndex bool `json:"drawsByIndex,omitempty"`
-
 	// Punctual is a node that is never paused, for a run that tests whether its pauses matter; or 0.
 	Punctual int `json:"-"`
 

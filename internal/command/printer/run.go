@@ -75,13 +75,6 @@ func (f Files) Lines() []string {
 
 // ReplayResult says whether the replay shows what the file expects.
 func ReplayResult(repro *store.Repro, replay *replayer.Replay) string {
-	if replay.Caveat != "" {
-		return comparison(repro, replay) + "\n" + replay.Caveat
-	}
-	return comparison(repro, replay)
-}
-
-func comparison(repro *store.Repro, replay *replayer.Replay) string {
 	expected := "the saved run held"
 	if repro.Violation != nil {
 		expected = "the saved run violated " + repro.Violation.Checker

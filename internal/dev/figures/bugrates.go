@@ -41,17 +41,17 @@ func (b *bug) compare(ctx context.Context, limits budget) (comparison, error) {
 	if err != nil {
 		return comparison{}, err
 	}
-	return limits.compare(func(search int) sampler { return b.sampler(ctx, broken, fixed, search) })
+	return limits.compare(func(search string) sampler { return b.sampler(ctx, broken, fixed, search) })
 }
 
 // sampler returns a sampler that hunts until a seed fails. That counts only if it does not fail with the fix.
-func (b *bug) sampler(ctx context.Context, broken, fixed *testBinary, search int) sampler {
+func (b *bug) sampler(ctx context.Context, broken, fixed *testBinary, search string) sampler {
 	const batch = 500 // runs after which the budget is looked at again
 
 	// A second worker would spend time on the seeds after the failure.
 	env := []string{"GOMAXPROCS=1"}
 	if search == baselineSearch {
-		env = append(env, "SEEDBED_INTERNAL_BASELINE_SEARCH=yes")
+		env = append(env, "SEEDBED_SET=faults="+search)
 	}
 	return func(from, most uint64) (sample, error) {
 		seeds := min(most, batch)

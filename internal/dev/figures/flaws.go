@@ -23,7 +23,7 @@ func publishedFlaws(ctx context.Context, b budget, match string) (string, error)
 			continue
 		}
 		flawed := scenarios.New(flaw.Name, flaw.Flawed)
-		c, err := b.compare(func(search int) sampler { return samplerOf(ctx, flawed, "", search) })
+		c, err := b.compare(func(search string) sampler { return samplerOf(ctx, flawed, "", search) })
 		if err != nil {
 			return rows.String(), err
 		}

@@ -67,7 +67,7 @@ func rates(ctx context.Context, b budget, hints bool, match string) (string, err
 func compareSubjects(ctx context.Context, b budget, subjects []subject) ([]comparison, error) {
 	var all []comparison
 	for _, s := range subjects {
-		c, err := b.compare(func(search int) sampler { return samplerOf(ctx, s.scenario, s.mistake, search) })
+		c, err := b.compare(func(search string) sampler { return samplerOf(ctx, s.scenario, s.mistake, search) })
 		if err != nil {
 			return nil, err
 		}

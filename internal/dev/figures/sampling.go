@@ -13,10 +13,10 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// The values of [scenarios.Config.SearchVersion] that are compared.
+// The profiles of faults that are compared.
 const (
-	currentSearch  = 0
-	baselineSearch = 1 // timed faults only
+	currentSearch  = "mix"
+	baselineSearch = "swarm" // timed faults only
 )
 
 // A sample counts the runs of consecutive seeds.
@@ -43,14 +43,14 @@ func (s sample) String() string {
 type sampler func(from, most uint64) (sample, error)
 
 // samplerOf returns a sampler that makes one run of the default search at a time, in this process.
-func samplerOf(ctx context.Context, scenario *scenarios.Scenario, mistake string, search int) sampler {
+func samplerOf(ctx context.Context, scenario *scenarios.Scenario, mistake, search string) sampler {
 	garbage.CollectRarely() // as a hunt does
 	return func(seed, _ uint64) (sample, error) {
 		before, err := cpuTime()
 		if err != nil {
 			return sample{}, err
 		}
-		config := scenarios.Config{Seed: seed, Mistake: mistake, Mixed: true, SearchVersion: search}
+		config := scenarios.Config{Seed: seed, Mistake: mistake, Mixed: search == currentSearch}
 		result, err := scenario.Run(ctx, config)
 		if err := errors.Join(err, ctx.Err()); err != nil {
 			return sample{}, fmt.Errorf("%s, seed %d: %w", scenario.ID, seed, err)
@@ -119,7 +119,7 @@ func (c comparison) String() string {
 		c.current, c.current.cpu.Seconds(), c.baseline, c.baseline.cpu.Seconds())
 }
 
-func (b budget) compare(samplerFor func(search int) sampler) (comparison, error) {
+func (b budget) compare(samplerFor func(search string) sampler) (comparison, error) {
 	samples, err := b.take(samplerFor(currentSearch), samplerFor(baselineSearch))
 	if err != nil {
 		return comparison{}, err

@@ -54,8 +54,6 @@ func Draw(t *rapid.T) runspec.RunSpec {
 		LimitPlan:  rapid.Bool().Draw(t, "limit"),
 		Guard:      rapid.Bool().Draw(t, "guard"),
 		EventLimit: rapid.SampledFrom([]uint64{0, 7}).Draw(t, "events"),
-
-		SearchVersion: rapid.IntRange(0, 1).Draw(t, "search"),
 	}
 	if rapid.Bool().Draw(t, "overrides") {
 		s.Overrides = []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "node 1 pause"}, Value: 12345}}

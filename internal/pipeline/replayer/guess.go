@@ -144,11 +144,6 @@ func nextReading(best reading, draw *choice.Stream) reading {
 func (r savedRun) guessed(guess steplist.Guess) scenarios.Config {
 	config := r.Reported()
 	config.Steps.Guess = &guess
-	if isZero(config.Choices) { // a guess must not fail only because two IDs are equal: see zeros.go
-		config.Choices = choice.Calm(r.Seed).Mode()
-		config.Steps.Steps = withDistinctDraws(config.Steps.Steps, 0)
-		config.Steps.DrawsByIndex = false
-	}
 	return config
 }
 

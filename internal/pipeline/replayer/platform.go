@@ -16,9 +16,7 @@ func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Orig
 	if sameTrace || r.Violation == nil {
 		return nil
 	}
-	// Without a change of the programs, nothing tells a fix from a file that an old release has saved on arm64.
-	unexplained := r.mayBeFromARM64() && len(now.Programs) > 0 && r.samePrograms(now)
-	if saved.Foreign(now.Platform) || unexplained {
+	if saved.Foreign(now.Platform) {
 		return &saved
 	}
 	return nil
@@ -34,12 +32,6 @@ func (r savedRun) foreignOriginOfNodes(sameTrace bool) *origin.Origin {
 }
 
 func hasRealCode(r *scenarios.Result) bool { return r.World.HasMachines() || executor.HasPrograms(r) }
-
-// mayBeFromARM64 reports whether a run with real code was saved up to 012e048a, and has no program that needs amd64.
-func (r savedRun) mayBeFromARM64() bool {
-	needsAMD64 := func(b child.Build) bool { return b.Cgo || b.Go == "" }
-	return r.Versions.Platform == "" && !slices.ContainsFunc(r.Versions.Programs, needsAMD64)
-}
 
 // samePrograms reports whether the programs of a run have the code of the saved ones.
 func (r savedRun) samePrograms(now store.Versions) bool {

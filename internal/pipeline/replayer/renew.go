@@ -71,21 +71,11 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		r, replay = fitted, allowed
 	}
 
-	sound, changed := r.withoutZeros(ctx, how, replay)
-	if changed {
-		if r.matches(replay.Result.Verdict, replay.Result.Violations) {
-			void = notReal
-		}
-		replay, err = Exact(ctx, sound.Repro, how.Scenario, how.Record)
-		if err != nil {
-			return nil, err
-		}
-		if replay.SameViolation {
-			replay.Renewal = "with random numbers in place of its zeros it has the same violation"
-		}
+	sound := r.withRandomNumbers(replay)
+	if sound != r && replay.fails() {
+		return sound.confirm(ctx, how, replay)
 	}
 	if !replay.held() {
-		replay.Caveat = sound.caveat(ctx, how, replay)
 		return replay, nil
 	}
 

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
@@ -38,9 +37,6 @@ type Replay struct {
 	Renewal string // how [Renew] came to a run that fails again; "" if Result is the run of the file
 	Nearby  int    // number of runs near that of the file that [Renew] has tried
 
-	// Caveat says why the file itself may be at fault, if its run has failed; or "".
-	Caveat string
-
 	// AboutList is a sentence without its period, if the list of steps of the file no longer runs as it was saved.
 	AboutList string
 
@@ -50,9 +46,8 @@ type Replay struct {
 	searched searched
 	void     string         // why the saved run says nothing about the code, although it may fail; or ""
 	drewOwn  bool           // the code has drawn random numbers in the run of the plan
-	oldDisk  []string       // see [savedRun.oldDiskStates]
+	older    bool           // the file has the format of an older release
 	foreign  *origin.Origin // see [savedRun.foreignOrigin]
-	unplaced bool           // see [savedRun.mayBeFromARM64]
 }
 
 // A savedRun is a repro that is being replayed.
@@ -140,9 +135,8 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
 			!now.SamePrograms(r.Versions),
 		OtherFiles: now.OtherNativeFiles(r.Versions),
-		oldDisk:    r.oldDiskStates(result.World.HasMachines()),
+		older:      r.Version < store.ReproVersion,
 		foreign:    foreign,
-		unplaced:   hasRealCode(result) && r.mayBeFromARM64(),
 	}
 }
 
@@ -165,14 +159,8 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 func (r savedRun) drawsItsPlan(ctx context.Context, s *scenarios.Scenario) bool {
 	config := r.Config()
 	config.Plan = nil
-	for _, version := range feature.Searches() { // the file does not say which search has found it
-		config.SearchVersion = version
-		drawn, err := executor.Run(ctx, s, config)
-		if err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan)) {
-			return true
-		}
-	}
-	return false
+	drawn, err := executor.Run(ctx, s, config)
+	return err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan))
 }
 
 // whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed
@@ -252,7 +240,7 @@ func (r *Replay) SaysLittle() bool { return r.Passes() && (r.void != "" || r.Out
 // "passes" or "can no longer be run".
 func (r *Replay) Conclusion() string {
 	if r.Result.Verdict == checkers.Unknown {
-		return "can no longer be run: " + r.Result.Reason + r.aboutOldDisk("\n  ")
+		return "can no longer be run: " + r.Result.Reason
 	}
 	sentences := []string{"passes: " + r.searched.String()}
 	if r.void != "" {
@@ -261,17 +249,17 @@ func (r *Replay) Conclusion() string {
 	if r.Outworn != "" {
 		sentences = append(sentences, r.Outworn)
 	}
-	switch {
-	case r.foreign != nil:
+	if r.foreign != nil {
 		sentences = append(sentences, "Its failure is "+r.foreign.Unconfirmed(origin.Platform()))
-	case r.unplaced:
-		sentences = append(sentences, origin.IfFromAMD64)
+	}
+	if r.older {
+		sentences = append(sentences, "It was saved by an older release, which may have simulated another run")
 	}
 	if r.OtherVersions {
 		sentences = append(sentences, "Its machines have other versions of Go or of modules than the file names, "+
 			"and may run in another order")
 	}
-	return strings.Join(sentences, ". ") + r.aboutOldDisk(". ")
+	return strings.Join(sentences, ". ")
 }
 
 // String says which runs have no violation.
@@ -295,15 +283,6 @@ func (r *Replay) AboutFiles() string {
 		return ""
 	}
 	return "These files are not the ones that the saved run had: " + strings.Join(r.OtherFiles, ", ") + "."
-}
-
-// aboutOldDisk returns a separator and why the saved failure may be gone without a fix, or "".
-func (r *Replay) aboutOldDisk(separator string) string {
-	if len(r.oldDisk) == 0 {
-		return ""
-	}
-	return separator + "If the code is unchanged, the failure rested on a state that ext4 can't have: the file was " +
-		"saved with an earlier model of the disk, which could " + strings.Join(r.oldDisk, ", and could ")
 }
 
 // lacksCgo reports whether the saved failure needs C code, which this program does not have.

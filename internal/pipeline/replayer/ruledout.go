@@ -65,15 +65,3 @@ func delaysBeyond(limit time.Duration) func(faults.Entry) bool {
 		return false
 	}
 }
-
-// caveat returns the [Replay.Caveat] of a replay that has failed.
-func (r savedRun) caveat(ctx context.Context, how Options, replay *Replay) string {
-	failed := replay.Result
-	if failed.Verdict != checkers.Violated {
-		return ""
-	}
-	if isZero(r.Choices) && replay.drewOwn && r.Mistake == "" && r.mayRestOnZeros(ctx, how) {
-		return zerosCaveat
-	}
-	return ""
-}

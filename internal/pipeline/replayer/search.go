@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
@@ -146,9 +145,8 @@ func (s *search) surveyRuns(seeds int) []scenarios.Config {
 
 // widen adds the run from which the failure of an injected bug was shrunk to the neighborhood.
 func (s *search) widen(ctx context.Context) error {
-	// A file that needs this is most likely from an old release, and its seed still gives the original run there.
 	config := s.near.larger
-	config.Plan, config.SearchVersion = nil, feature.FirstSearch
+	config.Plan, config.Mixed = nil, true
 	drawn, err := s.survey.run(ctx, config)
 	if err != nil {
 		return fatal(ctx, err)
@@ -173,7 +171,6 @@ func (s *search) varyPlan(ctx context.Context, b budget) error {
 	}
 	recurs := func(o *executor.Outcome) bool { return s.fails(o.Violations) && !o.Unfair }
 	runs := s.how.executor()
-	runs.Scenario = afterBuild(runs.Scenario, attachWorld)
 	pool := runs.StartTrials(ctx, s.replay.Result)
 	defer pool.Close()
 	events := uint64(0)
@@ -185,7 +182,7 @@ func (s *search) varyPlan(ctx context.Context, b budget) error {
 			continue
 		}
 		s.nearby++
-		if recurs(o) && !restsOnZeros(pool, o.Config, o.Violations[0]) {
+		if recurs(o) {
 			s.found, s.renewal = o.Result(), fmt.Sprintf("run %d of a search near its faults fails", s.nearby)
 			if o.Config.Plan == nil {
 				s.renewal = fmt.Sprintf("run %d of a search with other faults fails", s.nearby)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -46,46 +45,22 @@ func withZeros(t *testing.T, s *scenarios.Scenario) *store.Repro {
 	return store.NewRepro(r)
 }
 
-func TestFailureThatNeedsEqualIDsIsNeitherReproducedNorFixed(t *testing.T) {
+func TestFailureThatNeedsEqualIDsIsUnknown(t *testing.T) {
 	for digits, values := range map[int]uint64{1: 1 << 62, 2: 1_000_000_000, 6: 256, 12: 16} {
 		correct := issuing(digits, values, never)
 		replay := renew(t, withZeros(t, correct), correct)
-		if !replay.SaysLittle() || !strings.Contains(replay.Conclusion(), "random numbers") {
+		if replay.Result.Verdict != checkers.Unknown || !strings.Contains(replay.Conclusion(), "random numbers") {
 			t.Errorf("%d digits of %d values: got %s: %s", digits, values, replay.Result.Verdict, replay.Conclusion())
 		}
 	}
 }
 
 func TestRealFailureWithZerosStays(t *testing.T) {
-	for name, c := range map[string]struct {
-		scenario *scenarios.Scenario
-		doubtful bool
-	}{
-		"at once":            {issuing(1, 1<<62, func(issued int) bool { return issued == 0 }), false},
-		"after a collision":  {issuing(1, 1<<62, func(issued int) bool { return issued == 5 }), false},
-		"IDs that are short": {issuing(1, 10_000, never), true},
-	} {
-		replay := renew(t, withZeros(t, c.scenario), c.scenario)
-		if !replay.SameViolation || !replay.SameTrace || strings.Contains(replay.Caveat, "random numbers are 0") != c.doubtful {
-			t.Errorf("%s: got %+v", name, replay)
+	for _, badID := range []int{0, 5} { // before and after a collision
+		s := issuing(1, 1<<62, func(issued int) bool { return issued == badID })
+		replay := renew(t, withZeros(t, s), s)
+		if !replay.SameViolation || !replay.SameTrace {
+			t.Errorf("ID %d: got %+v", badID, replay)
 		}
-	}
-}
-
-func TestOldListThatRepeatsAnIDDoesNotFailCorrectCode(t *testing.T) {
-	correct := issuing(1, 1<<62, never)
-	repro := withZeros(t, correct)
-	for index := range uint64(10) { // so that only the list has equal IDs
-		key := choice.Key{Domain: "rand", Subject: "server id", Index: index}
-		repro.Overrides = append(repro.Overrides, choice.Override{Key: key, Value: index + 1})
-	}
-	draws := []steplist.Draw{{Domain: "rand", Subject: "server id", Value: 123456789}}
-	repro.Listed = &store.ListedRun{DrawsByIndex: true, List: []steplist.Step{
-		{ID: 1, Do: steplist.Timer, Node: 1, Draws: draws},
-		{ID: 2, Do: steplist.Timer, Node: 1, Draws: draws},
-	}}
-	replay := renew(t, repro, correct)
-	if !replay.SaysLittle() {
-		t.Errorf("got %s: %s", replay.Result.Verdict, replay.Conclusion())
 	}
 }

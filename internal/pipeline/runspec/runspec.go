@@ -28,16 +28,14 @@ type RunSpec struct {
 	EventLimit uint64            `json:"eventLimit,omitempty"`
 	Mixed      bool              `json:"mixed,omitempty"`
 	WithoutC   []string          `json:"withoutC,omitempty"`
-
-	SearchVersion int            `json:"searchVersion,omitempty"`
-	Steps         *steplist.List `json:"steps,omitempty"`
+	Steps      *steplist.List    `json:"steps,omitempty"`
 }
 
 // Of returns the description of a run. It has the fields of config that determine the run, not those that
 // observe it. It can't describe config.Source.
 func Of(scenario string, c scenarios.Config) RunSpec {
 	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard,
-		c.EventLimit, c.Mixed, c.WithoutC, c.SearchVersion, c.Steps}
+		c.EventLimit, c.Mixed, c.WithoutC, c.Steps}
 }
 
 // Config returns the configuration of the run.
@@ -45,7 +43,7 @@ func (s *RunSpec) Config() scenarios.Config {
 	return scenarios.Config{
 		Parameters: s.Parameters, Mistake: s.Mistake, Seed: s.Seed, Choices: s.Choices, Overrides: s.Overrides,
 		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit, Mixed: s.Mixed,
-		WithoutC: s.WithoutC, SearchVersion: s.SearchVersion, Steps: s.Steps,
+		WithoutC: s.WithoutC, Steps: s.Steps,
 	}
 }
 

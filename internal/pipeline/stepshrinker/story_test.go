@@ -148,7 +148,7 @@ func TestNotingTheTailKeepsTheRun(t *testing.T) {
 // On the way to this list, a run takes other steps than it was given, and those don't fail as a list.
 func TestListIsPlayedBeforeItIsKept(t *testing.T) {
 	config := scenarios.Config{
-		Seed: 30, Mixed: true, SearchVersion: 4, Mistake: "raft.staleLeaderRead",
+		Seed: 30, Mixed: true, Mistake: "raft.staleLeaderRead",
 		Parameters: scenarios.Values{"nodes": "3", "tuning": "fixed"},
 	}
 	shrunk, err := shrinker.Shrink{Scenario: builtin.Raft()}.Run(t.Context(), config)

@@ -14,14 +14,12 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/pipeline/runspec"
 )
 
 // sessionVersion is the version of the files of a [SavedHunt]. Version 1 has neither the pattern of ignored failures
-// nor the program. Version 3 adds the field "mixed", and version 4 "searchVersion", which if it is missing
-// means 2. In version 5 it means 3, in version 6 it means 4, and in version 7 the current search.
+// nor the program. The later ones differ in the search that made their runs.
 const sessionVersion = 7
 
 // A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
@@ -40,10 +38,11 @@ type HuntSpec struct {
 type sessionConfig struct {
 	Version int `json:"seedbed-hunt"`
 	HuntSpec
+
+	SearchVersion int `json:"searchVersion,omitempty"` // older files may have it, and it has no meaning today
 }
 
-// readConfig returns the hunt in the file if it has the same runs as now, which gets its default profile and its
-// version of the search. If there is no file, it creates one.
+// readConfig returns the hunt in the file if it has the same runs as now. If there is no file, it creates one.
 func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 	text, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -74,8 +73,7 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 			sessionVersion)
 	}
 	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
-	saved.SearchVersion = feature.SearchOfHunt(saved.Version, saved.SearchVersion)
-	now.Mixed, now.SearchVersion = saved.Mixed, saved.SearchVersion
+	saved.Mixed = now.Mixed // the hunt goes on with today's default profile
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)
 }
 

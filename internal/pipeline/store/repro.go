@@ -1,13 +1,13 @@
 package store
 
 import (
+	"encoding/json"
 	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
@@ -28,7 +28,7 @@ type Repro struct {
 	Stated          scenarios.Values    `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
 	Nodes           []string            `json:"nodes,omitempty"`  // their names, from node 1 on; nil for a bundled scenario, and before version 6
 	Draws           []Draw              `json:"draws,omitempty"`  // with which rapid has made the world, or nil
-	Search          *Search             `json:"search,omitempty"` // of an earlier release, or nil
+	Search          json.RawMessage     `json:"search,omitempty"` // measurements that some older files have; only written back
 	Listed          *ListedRun          `json:"steps,omitempty"`  // nil if it has none; it hides the field of RunSpec, which is nil
 }
 
@@ -59,39 +59,27 @@ func NewRepro(r *scenarios.Result) *Repro {
 	pair := friend.Of(r)
 	listed := listedRunOf(pair.Listed())
 	r = pair.Planned()
-	repro := &Repro{Version: listedVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
+	repro := &Repro{Version: ReproVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
 		Versions: VersionsOf(r)}
 	repro.Parameters, repro.Plan, repro.LimitPlan = r.Values, r.Plan, false
 	repro.Mixed = false  // the parameters name the profile
 	repro.Guard = false  // the violation says whether the run needs it
 	repro.WithoutC = nil // the versions say how each program was built
-	repro.SearchVersion = feature.CurrentSearch
 	if listed != nil {
-		listed.Only = r.Config.Steps != nil && !listed.DrawsByIndex // version 4 lacks that field
+		listed.Only = r.Config.Steps != nil
 		repro.Listed, repro.Steps = listed, nil
 	}
 	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
-	if repro.Choices.IsCalm || listed != nil && !listed.DrawsByIndex || looksIntoEnvelopes(r) || pair.SkipsTime() {
-		repro.Version = calmVersion
-	}
-	// The code of a bundled scenario is not the user's to change. A list of version 4 has draws that no later one can have.
-	if !pair.General() && (listed == nil || !listed.DrawsByIndex) {
-		repro.Version, repro.Nodes, repro.Stated = namedVersion, runspec.NodeNames(r.World), pair.OwnValues()
-		repro.SearchVersion = r.Config.SearchVersion // the version of the file no longer implies it
+	if !pair.General() { // the code of a bundled scenario is not the user's to change
+		repro.Nodes, repro.Stated = runspec.NodeNames(r.World), pair.OwnValues()
 		listed.addKinds(pair.Listed())
 	}
 	if len(r.Violations) > 0 {
 		repro.Violation = redacted(&r.Violations[0])
 	}
 	return repro
-}
-
-// looksIntoEnvelopes reports whether the plan of a run may need a reader that knows the kinds inside envelopes.
-func looksIntoEnvelopes(r *scenarios.Result) bool {
-	network := r.World.Network()
-	return slices.ContainsFunc(r.Plan, runspec.IsReaction) || len(friend.Of(network).SentByName()) > len(network.Sent())
 }
 
 // VersionsOf returns the versions with which a run was made, without Sources, which take the go command.
@@ -163,9 +151,6 @@ func (r *Repro) Config() scenarios.Config {
 	if config.Plan == nil {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
 	}
-	hasRealCode := r.Versions.Modules != "" || len(r.Versions.Programs) > 0
-	reacts := slices.ContainsFunc(config.Plan, runspec.IsReaction)
-	config.SearchVersion = feature.SearchOfRepro(r.Version, config.SearchVersion, reacts || hasRealCode)
 	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()
 	for _, b := range r.Versions.Programs {
 		if b.Go != "" && !b.Cgo {

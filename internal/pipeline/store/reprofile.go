@@ -21,18 +21,8 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// ReproVersion is the latest version of the repro format. [ReadRepro] reads this and all earlier versions.
-const ReproVersion = namedVersion
-
-// A new file has the lowest version that has all its fields, so that earlier releases can read it. Version 3 has added
-// "search".
-const (
-	listedVersion = 4 // adds "steps", and "platform" and "sources" in "versions"
-	calmVersion   = 5 // adds the value "calm SEED" of "choices", and gives "steps" other numbers for the draws that they lack;
-	// its faults know the kinds inside envelopes
-
-	namedVersion = 6 // adds "setup", "nodes" and "draws", and "kind" in a step
-)
+// ReproVersion is the version of the repro files that are written. [ReadRepro] reads this and all earlier versions.
+const ReproVersion = 6
 
 // ReproSuffix is the end of the name of every repro file.
 const ReproSuffix = ".repro.json"
@@ -67,6 +57,8 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 		Plan      *json.RawMessage `json:"plan"` // decoded by faults.ReadPlan
 		TraceHash *sim.Hash        `json:"traceHash"`
 		SeedText  string           `json:"seedText"`
+
+		SearchVersion int `json:"searchVersion"` // older files may have it, and it has no meaning today
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()
@@ -87,14 +79,8 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	case file.TraceHash == nil:
 		return nil, jsonfile.At(data, 0, errors.New(`missing field "traceHash"`))
 	}
-	if err := file.Search.check(); err != nil {
-		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"search"`)), 0)), err)
-	}
 	if err := file.Listed.check(); err != nil {
 		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"steps"`)), 0)), err)
-	}
-	if file.Listed != nil {
-		file.Listed.DrawsByIndex = file.Version < calmVersion
 	}
 	file.Repro.TraceHash = *file.TraceHash
 	before := bytes.Index(data, *file.Plan)
@@ -166,8 +152,7 @@ func (r *Repro) WriteJSON(out io.Writer) error {
 		}
 		fields = draws + ",\n  " + fields
 	}
-	// JavaScript rounds such a seed. Other files lack the field, since earlier releases refuse what they don't know.
-	if r.Seed >= 1<<53 {
+	if r.Seed >= 1<<53 { // JavaScript rounds such a seed
 		fields = fmt.Sprintf("\"seedText\": \"%d\",\n  %s", r.Seed, fields)
 	}
 	file := bytes.Replace(text.Bytes(), []byte(`"plan": null`), []byte(fields), 1)

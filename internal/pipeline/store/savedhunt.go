@@ -37,9 +37,6 @@ type SavedHunt struct {
 	Basis     judge.Basis
 	Covered   judge.Tally       // of the sessions that came to their last checkpoint
 	MadeBy    map[string]uint64 // the number of runs by the hash of the program; version 1 has only ""
-	Mixed     bool              // see [scenarios.Config.Mixed]: a hunt goes on with the default profile that it began with
-
-	SearchVersion int // and with the same search
 
 	path    string // of results.jsonl
 	lock    *flock.Flock
@@ -97,12 +94,11 @@ func OpenHunt(dir string, h HuntSpec) (*SavedHunt, error) {
 }
 
 func (s *SavedHunt) open(path string, h HuntSpec) error {
-	now := sessionConfig{sessionVersion, h}
+	now := sessionConfig{Version: sessionVersion, HuntSpec: h}
 	saved, err := readConfig(path, &now)
 	if err != nil {
 		return err
 	}
-	s.Mixed, s.SearchVersion = saved.Mixed, saved.SearchVersion
 	if err := s.load(&now.HuntSpec); err != nil {
 		return err
 	}
@@ -171,7 +167,6 @@ func (s *SavedHunt) read(results io.Reader, h *HuntSpec) (counted int64, err err
 			if f := r.Failure; f.Scenario == "" { // version 1 leaves out what all runs have in common
 				f.Scenario, f.Mistake = h.Scenario, h.Mistake
 			}
-			r.Failure.SearchVersion = h.SearchVersion // lines from before version 4 lack it
 			failures = append(failures, *r.Failure)
 		case r.Unknown != nil:
 			unknown, undecided = append(unknown, *r.Unknown), cmp.Or(undecided, r.Reason)

@@ -24,8 +24,6 @@ type ListedRun struct {
 
 	// Only says that there is no first run: the failure was never found with a plan, or no longer is.
 	Only bool `json:"only"`
-
-	DrawsByIndex bool `json:"-"` // see [steplist.List]; the version of the file says that
 }
 
 // listedRunOf describes a run that follows a list. For any other it returns nil.
@@ -34,7 +32,7 @@ func listedRunOf(r *scenarios.Result) *ListedRun {
 		return nil
 	}
 	list := r.Config.Steps
-	return &ListedRun{Plan: r.Plan, Without: list.Without, List: list.Steps, TraceHash: r.Hash, DrawsByIndex: list.DrawsByIndex}
+	return &ListedRun{Plan: r.Plan, Without: list.Without, List: list.Steps, TraceHash: r.Hash}
 }
 
 // addKinds gives the steps the kinds that their envelopes have had in the run of the list. L may be nil.
@@ -55,7 +53,7 @@ func (l *ListedRun) addKinds(r *scenarios.Result) {
 // ApplyTo returns the run, given the configuration of the first.
 func (l *ListedRun) ApplyTo(c scenarios.Config) scenarios.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
-	c.Steps = &steplist.List{Steps: l.List, Without: l.Without, DrawsByIndex: l.DrawsByIndex}
+	c.Steps = &steplist.List{Steps: l.List, Without: l.Without}
 	return c
 }
 

@@ -15,7 +15,7 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{ID: 5, Do: steplist.Deliver, Node: 2, From: 1, Name: "Vote", By: 3, N: 1, Again: true, At: 1_000_000_001},
 		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
 	}}
-	want := &Repro{Version: calmVersion, Listed: listed, Search: &Search{Runs: 9}}
+	want := &Repro{Version: 5, Listed: listed, Search: []byte(`{"runs":9}`)}
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {
@@ -25,9 +25,8 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 	if err != nil || got.Version != 5 || !reflect.DeepEqual(got.Listed, listed) || got.Config().Steps != nil {
 		t.Fatalf("%v, %+v from\n%s", err, got, &file)
 	}
-	older, err := ReadRepro(strings.NewReader(strings.Replace(file.String(), `"seedbed-repro": 5`, `"seedbed-repro": 4`, 1)))
-	if err != nil || !older.Listed.ApplyTo(older.Config()).Steps.DrawsByIndex {
-		t.Errorf("the list of version 4 does not keep its numbers; the error is %v", err)
+	if string(got.Search) != string(want.Search) {
+		t.Errorf("the measurements are %s", got.Search)
 	}
 
 	for _, c := range []struct{ old, edited, want string }{

@@ -1,20 +1,15 @@
 package explore
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/feature"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/store"
 )
 
@@ -22,10 +17,8 @@ import (
 type Session struct {
 	*store.SavedHunt
 
-	program    string      // the hash of this one, of the binaries of its world, and see worldHash
-	identified bool        // no interruption has left that incomplete
-	repeated   uint64      // see repeatUnrecorded
-	again      judge.Basis // of those runs
+	program    string // the hash of this one, of the binaries of its world, and see worldHash
+	identified bool   // no interruption has left that incomplete
 
 	// Results of the current hunt that have been written.
 	failures int
@@ -61,12 +54,8 @@ func OpenSession(dir string, h *Hunt) (*Session, error) {
 // can't be saved, the hunt ends, and Run returns both the report and an error.
 func (s *Session) Run(ctx context.Context, h Hunt) (*Report, error) {
 	defer s.Close()
-	h.Config.Mixed, h.Config.SearchVersion = s.Mixed, s.SearchVersion
 	s.program += worldHash(ctx, &h)
 	s.identified = ctx.Err() == nil
-	if err := s.repeatUnrecorded(ctx, h); err != nil {
-		return nil, err
-	}
 	rest := h.After(s.Runs)
 	rest.KeepGoing, rest.resumable = true, true
 	if h.Seeds > 0 {
@@ -116,34 +105,6 @@ func worldHash(ctx context.Context, h *Hunt) string {
 	return fmt.Sprintf("+%.8x", sum.Sum(nil))
 }
 
-// mostRepeated is the number of runs of format version 1 up to which they are made again.
-const mostRepeated = 1000
-
-// repeatUnrecorded makes the runs of format version 1 again if they are few: nothing says which program made them, or
-// which failures it ignored. More of them count as those of another build.
-func (s *Session) repeatUnrecorded(ctx context.Context, h Hunt) error {
-	h.Seeds, h.KeepGoing, h.Progress = s.MadeBy[""], true, nil
-	h.resumable = true
-	if h.Seeds == 0 || h.Seeds > mostRepeated {
-		return nil
-	}
-	report, err := h.Run(ctx)
-	if err != nil {
-		return err
-	}
-	s.repeated, s.again = report.Runs, report.Basis
-	for _, f := range report.Failures {
-		at, saved := slices.BinarySearchFunc(s.Failures, f,
-			func(a, b store.Failure) int { return cmp.Compare(a.Seed, b.Seed) })
-		if !saved {
-			s.Failures = slices.Insert(s.Failures, at, f)
-		}
-	}
-	s.Unknown = slices.Compact(sorted.From(slices.Values(slices.Concat(s.Unknown, report.Unknown))))
-	s.Undecided = cmp.Or(s.Undecided, report.undecided.Text)
-	return nil
-}
-
 // addEarlier adds the results of earlier runs to the report.
 func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 	for i := range r.Failures {
@@ -156,22 +117,13 @@ func (s *Session) addEarlier(r *Report, h *Hunt) *Report {
 		r.repeated = nil // it is no longer the first
 	}
 	r.Earlier, r.earlier, r.covered = s.Runs, s.Basis, s.Covered
-	r.earlier.Add(&s.again)
 	r.Failures = slices.Concat(s.Failures, r.Failures)
 	r.Unknown = slices.Concat(s.Unknown, r.Unknown)
-	if feature.OfSearch(s.SearchVersion) != feature.All {
-		r.Notes = append(r.Notes, "An older version of Seedbed began this hunt, so it goes on with the search of that version. "+
-			"For the current search, choose another directory.")
-	}
-	if s.repeated > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("An older version of Seedbed saved %s without the program or --ignore, "+
-			"so they were made again.", prose.Count(int(s.repeated), "run")))
-	}
 	if !s.identified && s.Runs > 0 {
 		r.Doubt(reason.New(reason.Incomplete, "the hunt has ended before it knew whether the earlier runs are those of this build"))
 		return r
 	}
-	if others := s.Runs - s.repeated - s.MadeBy[s.program]; others > 0 {
+	if others := s.Runs - s.MadeBy[s.program]; others > 0 {
 		text := fmt.Sprintf("another build of this program made %d of the %d runs, and they say nothing about this one",
 			others, r.Earlier+r.Runs)
 		if h.Seeds > 0 || r.Runs == 0 {

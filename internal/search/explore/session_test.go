@@ -236,8 +236,7 @@ func TestRunsOfAnotherProgramDoNotHold(t *testing.T) {
 
 // Version 1 does not say that its hunt has ignored failures.
 func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
-	for runs, want := range map[uint64]checkers.Verdict{1: checkers.Holds, 1000: checkers.Violated,
-		1001: checkers.Unknown} {
+	for _, runs := range []uint64{1, 1000} {
 		dir := t.TempDir()
 		err := errors.Join(
 			os.WriteFile(filepath.Join(dir, "hunt.json"), []byte(`{"seedbed-hunt":1,"scenario":"coin","from":0}`),
@@ -247,63 +246,35 @@ func TestRunsOfVersion1DoNotHoldUnseen(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 2 {
-			if r, err := runSession(t, dir, explore.Hunt{Seeds: runs}, t.Context()); err != nil || r.Verdict() != want {
-				t.Errorf("%d runs: %v, %+v; want %s", runs, err, r, want)
+			if r, err := runSession(t, dir, explore.Hunt{Seeds: runs}, t.Context()); err != nil || r.Verdict() != checkers.Unknown {
+				t.Errorf("%d runs: %v, %+v; want unknown", runs, err, r)
 			}
 		}
 	}
 }
 
-func TestSessionKeepsTheDefaultProfileThatItBeganWith(t *testing.T) {
-	for _, began := range []bool{false, true} {
-		h := explore.Hunt{Scenario: counter(replace, nil), Config: scenarios.Config{Mixed: began}, From: 4, Seeds: 6}
-		if !began {
-			h.Config.SearchVersion = 1
-		}
-		want := run(t, h).Digest
-		dir := t.TempDir()
-		if began {
-			first, err := explore.OpenSession(dir, &h)
-			if err != nil || first.Close() != nil {
-				t.Fatal(err)
-			}
-		} else if err := os.WriteFile(filepath.Join(dir, "hunt.json"),
-			[]byte(`{"seedbed-hunt":2,"scenario":"counter","from":4}`), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		h.Config = scenarios.Config{Mixed: true}
-		session, err := explore.OpenSession(dir, &h)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := session.Run(t.Context(), h); err != nil || got.Digest != want {
-			t.Errorf("it began with Mixed %v, and goes on with other runs: %v", began, err)
-		}
-	}
-}
-
-func TestSessionKeepsTheSearchThatItBeganWith(t *testing.T) {
-	const results = `{"failure":{"scenario":"coin","seed":0,"afterRuns":1,"violations":[{"checker":"coin"}]}}
-{"runs":1,"program":"other"}
+func TestOlderHuntKeepsItsResultsAndGoesOnWithTodaysSearch(t *testing.T) {
+	const results = `{"failure":{"scenario":"counter","seed":0,"searchVersion":2,"afterRuns":1,"violations":[{"checker":"old"}]}}
+{"runs":4,"program":"other"}
 `
-	for format, want := range map[int]int{1: 1, 2: 1, 3: 1, 4: 2, 5: 3, 6: 4, 7: 0} {
+	h := explore.Hunt{Scenario: counter(replace, nil), Config: scenarios.Config{Mixed: true}, From: 4, Seeds: 6}
+	want := run(t, h).Digest
+	h.From, h.Seeds = 0, 10
+	for _, header := range []string{`2`, `3,"mixed":true`, `5,"mixed":true,"searchVersion":2`, `7,"mixed":true`} {
 		dir := t.TempDir()
-		hunt := fmt.Sprintf(`{"seedbed-hunt":%d,"scenario":"coin","from":0}`, format)
+		hunt := fmt.Sprintf(`{"seedbed-hunt":%s,"scenario":"counter","from":0}`, header)
 		for name, text := range map[string]string{"hunt.json": hunt, "results.jsonl": results} {
 			if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 				t.Fatal(err)
 			}
 		}
-		for _, seeds := range []uint64{200, 400} { // the first session rewrites hunt.json
-			r, err := runSession(t, dir, explore.Hunt{Seeds: seeds}, t.Context())
-			if err != nil || len(r.Failures) < 2 {
-				t.Fatalf("format %d: %v, %+v", format, err, r)
-			}
-			for _, f := range r.Failures {
-				if f.SearchVersion != want {
-					t.Fatalf("format %d: seed %d has search %d, want %d", format, f.Seed, f.SearchVersion, want)
-				}
-			}
+		session, err := explore.OpenSession(dir, &h)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := session.Run(t.Context(), h)
+		if err != nil || got.Digest != want || got.Earlier != 4 || len(got.Failures) != 1 {
+			t.Errorf("%s: %v, %+v", hunt, err, got)
 		}
 	}
 }
