@@ -109,14 +109,14 @@ func (p *planner) failingReads() faults.Plan {
 	return plan
 }
 
-// withLongValues pads what clients write in half of the plans that tear the writes of nodes. Short records may never cross
-// the end of a sector.
+// withLongValues pads what clients write in half of the plans that tear the writes of nodes, or cut them short. Short
+// records may never cross the end of a sector or block.
 func (r *run) withLongValues(plan faults.Plan) faults.Plan {
-	tears := func(e faults.Entry) bool {
+	splitsWrites := func(e faults.Entry) bool {
 		react, ok := e.Fault.(faults.React)
-		return ok && react.Then == "tear"
+		return ok && (react.Then == "tear" || react.Then == "shortwrite")
 	}
-	if !slices.ContainsFunc(plan, tears) {
+	if !slices.ContainsFunc(plan, splitsWrites) {
 		return plan
 	}
 	p := planner{Stream: choice.NewStream(r.source, "plan", "long values"), setup: &r.setup, allowed: r.allowance()}

@@ -80,7 +80,7 @@ func TestInjectedNamesKindsOfProfile(t *testing.T) {
 		w.AddNode("n", func() sim.Node { return &echo{} })
 		s.Faults = "crash"
 	})
-	if diff := cmp.Diff(map[string]int{"crash": 0, "crashloop": 0, "powerloss": 0, "pause": 0, "slow": 0}, result.Injected); diff != "" {
+	if diff := cmp.Diff(map[string]int{"crash": 0, "crashloop": 0, "kill": 0, "powerloss": 0, "pause": 0, "slow": 0}, result.Injected); diff != "" {
 		t.Error(diff)
 	}
 }

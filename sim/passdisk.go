@@ -27,7 +27,9 @@ type watchedFile struct {
 func (a *actor) onDisk(operation string, reach reach, do func()) {
 	a.enter()
 	a.world.passing.reach = reach
-	p := a.announce(a, friend.Pass{Operation: operation, Tearable: reach != oneSector, Where: a.world.passing.byStack})
+	p := a.announce(a, friend.Pass{
+		Operation: operation, Tearable: reach != oneSector, CrossesBlock: reach == severalBlocks, Where: a.world.passing.byStack,
+	})
 	do()
 	if p != nil {
 		a.finish(p)

@@ -110,14 +110,14 @@ func TestMistakesAreDetected(t *testing.T) {
 					correct[need.Parameter] = need.Value
 				}
 				for _, seed := range seedsToDetect(t, m.ID) {
-					result := runScenario(t, s, scenarios.Config{Seed: seed, Mistake: m.ID})
+					result := runScenario(t, s, scenarios.Config{Seed: seed, Mistake: m.ID, Mixed: true})
 					if result.Verdict != checkers.Violated {
 						continue
 					}
 					if by := result.Violations[0].Checker; !slices.Contains(m.FoundBy, by) {
 						t.Errorf("seed %d: detected by %s, want one of %s: %v", seed, by, m.FoundBy, result.Violations)
 					}
-					if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: correct}); result.Verdict != checkers.Holds {
+					if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: correct, Mixed: true}); result.Verdict != checkers.Holds {
 						t.Errorf("seed %d: the correct version: %v", seed, result.Violations)
 					}
 					return

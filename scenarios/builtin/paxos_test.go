@@ -19,7 +19,7 @@ func TestPaxosHolds(t *testing.T) {
 // With dueling proposers the situations happen that the rules of Paxos are for.
 func TestDuelingProposersReachRareSituations(t *testing.T) {
 	seen := make(map[string]bool)
-	for seed := range uint64(60) {
+	for seed := range uint64(200) {
 		result := runScenario(t, builtin.Paxos(), scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": "chaos", "tuning": "duels"}})
 		for _, s := range result.World.Situations() {
 			if s.Held > 0 {

@@ -68,7 +68,7 @@ func (a *Allowance) permits(kind string) bool {
 	case a.requests(kind):
 		return true
 	case t.relative != "":
-		return a.shape.Machines && a.excludedBy[t.relative] != t.relative
+		return a.excludedBy[t.relative] != t.relative
 	default:
 		return !t.onRequest
 	}

@@ -37,10 +37,10 @@ func TestWithoutExcludesAnEffectOfAnyKind(t *testing.T) {
 		want    string
 	}{
 		{"crash", faults.Shape{Without: []string{"crash"}}, "pause point:pause powerloss slow"},
-		{"crash", faults.Shape{Without: []string{"pause"}}, "crash crashloop point:crash powerloss slow"},
+		{"crash", faults.Shape{Without: []string{"pause"}}, "crash crashloop kill point:crash point:kill powerloss slow"},
 		{"crash", faults.Shape{Without: []string{"crash", "pause"}, With: []string{"crashloop"}}, "crashloop powerloss slow"},
 		{"crash", faults.Shape{Without: []string{"crash", "pause"}, With: []string{"kill"}}, "kill point:kill powerloss slow"},
-		{"network", faults.Shape{Without: []string{"partition", "delay"}}, "corrupt duplicate loss ordered"},
+		{"network", faults.Shape{Without: []string{"partition", "delay"}}, "corrupt duplicate loss ordered reset"},
 		{"network", faults.Shape{Without: []string{"loss", "delay"}}, "duplicate ordered"},
 		{"recovery", faults.Shape{Without: []string{"crash", "pause"}}, "disklimit diskslow powerloss readerror writeerror"},
 		{"connection", faults.Shape{Without: []string{"loss"}}, "stall"},

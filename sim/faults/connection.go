@@ -84,12 +84,17 @@ func (f Lookup) inject(in *Injector) func() {
 	})
 }
 
-// connectionGenerators returns the generators of these faults. Unless they are requested, nodes that are no machines
-// get none: to them a reset is lost messages, and a stall is a clogged link.
+// connectionGenerators returns the generators of these faults. If they are requested, each shape gets them as if its With
+// had them.
 func connectionGenerators(requested bool) []generator {
 	return []generator{
 		{kind: "reset", max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
-		{kind: "stall", max: 3, requested: requested, make: func(d *draw) Fault { return Stall(d.reset()) }},
+		{kind: "stall", max: 3, requested: requested, make: func(d *draw) Fault {
+			if d.shape.MaxDelay > 0 && !d.shape.Machines { // it would add to the other delays of a message
+				return nil
+			}
+			return Stall(d.reset())
+		}},
 		{kind: "lookup", max: 2, requested: requested, machines: true, make: func(d *draw) Fault {
 			return Lookup{d.victims(), d.N(4) == 1}
 		}},

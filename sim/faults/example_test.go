@@ -64,6 +64,6 @@ func ExampleProfile_Draw() {
 	fmt.Println(plan[:3])
 	// Output:
 	// from 0s on: lose 22.7% and tear 26.7% of unsynced writes in crashes
+	// at 48ms, for 111ms: kill node 2
 	// at 71ms, for 2ms: crash nodes 2, 1
-	// at 202ms, for 22ms: crash nodes 1, 2, 3
 }

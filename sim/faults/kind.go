@@ -51,13 +51,13 @@ var kinds = []Kind{
 		causes("delay", "clog", "reorder"),
 	kind("links", "reset", "one connection is reset, before or just after a request took effect",
 		"proxy or load balancer that restarts, firewall that forgets a connection", Reset{}).
-		causes("loss").forMachines("loss"),
+		causes("loss").beyond("loss"),
 	kind("links", "stall", "one connection stalls while the others go on", "bad path among several, full buffer of a proxy",
 		Stall{}).
-		causes("clog", "delay").forMachines("clog"),
+		causes("clog", "delay").beyond("clog"),
 	kind("links", "lookup", "name lookups of some machines fail or time out", "overloaded or restarting DNS server",
 		Lookup{}).
-		forMachines("loss"),
+		beyond("loss"),
 	kind("links", "newaddress", "a server that goes down comes back with a new address, and nothing answers at the old one",
 		"pod or instance that is replaced", NewAddress{}).
 		onRequest(),
@@ -78,7 +78,7 @@ var kinds = []Kind{
 		takesDown(),
 	kind("machines", "kill", "processes are killed, and restart when the fault ends; the page cache survives",
 		"kill -9, out-of-memory killer", Kill{}).
-		causes("crash").forMachines("crash").takesDown(),
+		causes("crash").beyond("crash").takesDown(),
 	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}).
 		causes("crash").splitsInto("crash").takesDown(),
 	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}).
@@ -95,7 +95,7 @@ var kinds = []Kind{
 		takesDown().harmless(),
 	kind("machines", "preempt", "single goroutines of a machine pause for long, at call sites that are rarely passed",
 		"page fault on a busy disk, thread that gets no CPU", Preempt{}).
-		causes("pause").forMachines("pause").takesDown().harmless(),
+		causes("pause").beyond("pause").takesDown().harmless(),
 	kind("machines", "slow", "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}).
 		harmless(),
 	kind("machines", "stop", "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
@@ -103,7 +103,7 @@ var kinds = []Kind{
 		takesDown(),
 	kind("machines", "slowstart", "the starts of a program take time, during which it may get requests and signals",
 		"cold page cache, much data to load", SlowStart{}).
-		forMachines("pause").takesDown(),
+		beyond("pause").takesDown(),
 	kind("machines", "outage", "a server is down, cut off or failing for minutes, beyond the end of the span",
 		"maintenance of a database, incident at a provider", Outage{}),
 	kind("machines", "upgrade", "rolling upgrade: programs are stopped in turn, and started in a later version",
@@ -131,13 +131,13 @@ var kinds = []Kind{
 		takesDown().lingers(),
 	kind("disks", "disklimit", "a disk fills up: only some bytes or inodes are left, and writes may be short",
 		"another program that fills the volume, millions of small files", DiskLimit{}).
-		causes("diskfull").forMachines("diskfull").takesDown().lingers(),
+		causes("diskfull").beyond("diskfull").takesDown().lingers(),
 	kind("disks", "writeerror", "writes fail with an I/O error, and have no effect",
 		"network volume that is briefly unreachable", WriteError{}).
-		forMachines("diskfull").takesDown().lingers(),
+		beyond("diskfull").takesDown().lingers(),
 	kind("disks", "readerror", "reads fail with an I/O error, but the data is unharmed",
 		"network volume that is briefly unreachable", ReadError{}).
-		forMachines("unreadable").takesDown().lingers(),
+		beyond("unreadable").takesDown().lingers(),
 	kind("disks", "bitrot", "bit rot: sectors with a flipped bit", "decaying medium", BitRot{}).
 		takesDown().lingers(),
 	kind("disks", "unreadable", "unreadable sectors, until they are written again", "latent sector error", Unreadable{}).

@@ -55,7 +55,7 @@ type census struct {
 func (c *census) take() {
 	w, servers := c.world, c.world.Servers()
 	for _, e := range w.Trace().Events[c.read:] {
-		if e.Node != 0 && slices.Contains([]string{"pause", "resume", "crash", "halt"}, e.Name) {
+		if e.Node != 0 && slices.Contains([]string{"pause", "resume", "crash", "kill", "halt"}, e.Name) {
 			c.paused[e.Node] = e.Name == "pause"
 		}
 	}

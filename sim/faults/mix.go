@@ -157,13 +157,15 @@ func haste(d *choice.Stream, s Shape) int {
 	return int(d.N(4))
 }
 
-// machineStyle has one of the kinds that only machines get. Most of them leave the process running, in a state that any
-// crash or change of leader would end.
+// machineKinds mostly leave the process of a machine running, in a state that any crash or change of leader would end.
+var machineKinds = []string{
+	"stop", "upgrade", "kill", "writeerror", "readerror", "disklimit", "reset", "stall", "lookup", "preempt",
+	"dbcommit", "dbslow", "dbfull", "dbrestart", "api",
+}
+
+// machineStyle has one of these kinds.
 func machineStyle(d *choice.Stream, a *Allowance) Profile {
-	nodes := *a
-	nodes.shape.Machines, nodes.shape.Versions, nodes.shape.With = false, nil, nil
-	nodes.shape.Databases, nodes.shape.APIs = nil, nil
-	return oneOf(d, slices.DeleteFunc(fitting(a), func(g generator) bool { return g.fits(&nodes) }))
+	return oneOf(d, slices.DeleteFunc(fitting(a), func(g generator) bool { return !slices.Contains(machineKinds, g.kind) }))
 }
 
 // fitting returns a generator for each kind that the shape allows, and that needs no other kind.

@@ -39,17 +39,13 @@ var nodeStyles = []reactStyle{
 	{"rounds", 5, "hide", 3, roundsStyle, nil},
 }
 
-// deepStyles have a tenth of the runs for each entry. They need a chain of several faults, and so get more runs than the
-// others. An entry that is nil, or does not fit the world, leaves its runs to the styles above.
-var deepStyles = [10]*reactStyle{8: &pivots, 9: &pivots}
-
+// pivots gets a fifth of all runs, since its bugs need the longest chains of faults.
 var pivots = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: pivotsStyle}
 
 // pickForNodes is [Allowance.pick] for a world without machines.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
-	deep := deepStyles[choice.NewStream(source, "plan", "pivots").N(uint64(len(deepStyles)))]
-	if deep != nil && deep.fits(a) {
-		p = deep.profile(choice.NewStream(source, "plan", "mix"))
+	if pivots.fits(a) && choice.NewStream(source, "plan", "pivots").N(5) == 4 {
+		p = pivots.profile(choice.NewStream(source, "plan", "mix"))
 		p.zoned = true
 		return p, mode
 	}
@@ -77,13 +73,13 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 func (s *reactStyle) profile(d *choice.Stream) Profile {
 	rules := func(d *draw) []React {
 		rules := s.rules(d)
-		if s.needs == "tear" || s.needs == "restart" {
-			rules = d.withKills(rules)
+		d.drawSides(rules)
+		if s.needs != "pivot" { // a bare quorum has no server to spare
+			rules = d.withDiskErrors(rules)
 		}
 		for i := range rules {
 			rules[i].Timeout = d.partOfSpan(timeoutsInSpan)
 		}
-		d.drawSides(rules)
 		return rules
 	}
 	crashes := powerLoss
@@ -97,15 +93,18 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
 }
 
-// withKills adds kills just after operations on the disk to half of the runs, if the test asks for kills. One at a random
-// time hardly ever comes between a write and its sync, and only then does it leave something else than a crash.
-func (d *draw) withKills(rules []React) []React {
-	if !d.allowed.permitsReaction("kill") || d.N(2) == 0 {
+// withDiskErrors adds kills or errors at operations on the disk to a quarter of the runs. They are no style of their own,
+// which would be wasted on servers that use no disk, and the faults of the style bring their harm to light.
+func (d *draw) withDiskErrors(rules []React) []React {
+	if d.N(4) < 3 {
 		return rules
 	}
-	kill := d.everyNowAndThen("kill", "all", among[time.Duration](d, 48, 500))
-	kill.Disks = true
-	return append(rules, kill)
+	f := d.reactToAll(among(d, "unsync", "unsync", "unsync", "shortwrite", "failwrite", "readerror"), "all")
+	f.Disks = true
+	if f.Then != "shortwrite" { // which only few writes can be
+		f.Rate >>= d.N(4)
+	}
+	return append(rules, f)
 }
 
 // drawSides puts the clients on the sides of the partitions in a third of the runs. A client that reaches both sides soon

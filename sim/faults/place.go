@@ -47,7 +47,6 @@ type aim struct {
 	kind          string
 	verb          string
 	before, after []string      // the operations at which it makes a difference
-	onRequest     []string      // those that a sweep tries only if [Shape.With] or the profile requests the kind
 	lasts         time.Duration // in a sweep; 0 if it ends with the operation
 	lingers       bool          // it may leave damage that shows only after a crash
 	fault         func(f Place) Fault
@@ -78,7 +77,7 @@ var aims = []aim{
 	{kind: "syncfailure", verb: "fail", lingers: true, before: []string{"sync"},
 		fault: func(f Place) Fault { return SyncFailure{f.Node, choice.Always} }},
 	{kind: "writeerror", verb: "fail", lingers: true,
-		before: append([]string{"write"}, metadata...), onRequest: metadata,
+		before: append([]string{"write"}, metadata...),
 		fault: func(f Place) Fault {
 			return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.Operation != "write"}
 		}},
@@ -92,6 +91,9 @@ var aims = []aim{
 		fault: func(f Place) Fault {
 			if f.Operation == "create" {
 				return DiskLimit{f.Node, "inodes", 0}
+			}
+			if f.Strike { // it is aimed at a write that reaches into the next block
+				return DiskLimit{f.Node, "bytes", 0}
 			}
 			return DiskLimit{f.Node, "bytes", vfs.BlockSize} // so that a large write is short
 		}},

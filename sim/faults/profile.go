@@ -50,10 +50,10 @@ type Shape struct {
 	// Without are kinds of fault that are not drawn. Neither are the other kinds with their effects, such as "crashloop" for
 	// "crash", unless With has those. But a list that leaves at most 16 kinds, as one from [KindsExcept] does, keeps them all.
 	Without []string
-	// With requests some of the kinds "kill", "writeerror", "readerror" and "disklimit". Otherwise they are drawn only
-	// for machines, and not if Without has "crash", "diskfull", "unreadable" and "diskfull", respectively. The
-	// same holds for "reset" and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
-	// With "clockstep" or a kind that only the profile "cloud" has, each profile with faults has that kind too.
+	// With requests kinds that are otherwise not drawn. Those are "clockstep" and the kinds that only the profile "cloud"
+	// has, which each profile with faults then has too. It also keeps a kind that Without would remove along with another:
+	// "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset" and
+	// "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
 	With []string
 	// Machines means that the world has machines: see [sim.World.HasMachines].
 	Machines bool
@@ -111,13 +111,13 @@ func newProfiles() []Profile {
 	return []Profile{
 		{ID: "calm", Summary: "no faults"},
 		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
-			"on machines also the faults of the profile connection, and those of outside APIs",
+			"the faults of the profile connection, and those of outside APIs",
 			generators: slices.Concat(networkGenerators, connectionGenerators(false), []generator{apiFailures})},
 		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
-			"killed and stopped programs",
+			"kills, and stopped programs",
 			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
 		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
-			"on machines also kills, and reads and writes that fail",
+			"kills, and reads and writes that fail",
 			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators(false))},
 		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes and goroutines",
 			generators: slices.Concat(clockGenerators, []generator{pauses, preemptions})},
@@ -126,10 +126,10 @@ func newProfiles() []Profile {
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
 		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs, as crash",
 			generators: deployGenerators},
-		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up, for nodes too; " +
+		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up; " +
 			"slow disks; crashes, with unsynced writes lost or torn",
 			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
-		{ID: "connection", Summary: "single connections that are reset or stall, for nodes too; failing name lookups",
+		{ID: "connection", Summary: "single connections that are reset or stall; failing name lookups",
 			generators: connectionGenerators(true)},
 		{ID: "database", Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
 			"of a database; connections that are reset or stall, and failing name lookups",

@@ -44,8 +44,10 @@ import (
 //   - "pivot" lets only a bare quorum talk, and holds all other messages. At steps of the protocol it changes to a quorum
 //     with one server in common, and gives clients a [Cue]. "topple" also restarts servers then.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
-//   - With Disks: "kill", "writeerror", "syncfailure", "diskfull", "reset" or "stall" at the operation. "tear" crashes a node
-//     just after a write to several sectors, and again after some more writes. Use it with a [PowerLoss] that tears.
+//   - With Disks: "kill", "writeerror", "readerror", "syncfailure", "diskfull", "reset" or "stall" at the operation.
+//   - With Disks, and followed by a crash after some more writes: "tear" crashes a node just after a write to several
+//     sectors, which needs a [PowerLoss] that tears. "shortwrite" fills the disk in the middle of a write, and "failwrite"
+//     fails one. "unsync" kills a node just after a write, and the crash comes just before its next sync.
 //   - "buggify" gives Rate to a Share of the alternatives of [sim.Env.Buggify].
 //
 // If Timeout is set, Lately and Lasts are meant for servers with about that timeout. They grow or shrink with it if the
@@ -79,7 +81,8 @@ func (f React) String() string {
 	switch f.Then {
 	case "buggify":
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
-	case "loss", "miss", "hide", "pivot", "topple", "tear", "restart", "receiver", "writeerror", "syncfailure", "reset": // these have no length
+	case "loss", "miss", "hide", "pivot", "topple", "tear", "shortwrite", "failwrite", "unsync", "restart", "receiver",
+		"writeerror", "readerror", "syncfailure", "reset": // these have no length
 	default:
 		what += fmt.Sprintf(", for up to %v,", f.Lasts)
 	}
@@ -153,7 +156,7 @@ type rule struct {
 	// What those reactions remember.
 	sleeper sleeper
 	rounds  rounds
-	torn    []tornLog
+	harmed  []harmedLog
 }
 
 // aimsAt reports whether a name is among those that the rule has picked. That is a part of the plan, so that the same

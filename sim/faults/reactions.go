@@ -28,7 +28,7 @@ var (
 	ownSteps     = slices.Concat(changes, outputs, []string{"point"})
 )
 
-var reactions = slices.Concat(messageReactions, stepReactions, callReactions)
+var reactions = slices.Concat(messageReactions, stepReactions, diskReactions, callReactions)
 
 var messageReactions = []reaction{
 	{"loss", "drop messages", []string{"loss"}, nodeMessages, eachMessage, most((*occasion).drop)},
@@ -52,8 +52,6 @@ var stepReactions = []reaction{
 	{"outlive", "restart a node and delay its messages", []string{"crash", "delay"}, sent, eachMessage, (*occasion).outlive},
 	{"interrupt", "crash a node within a handler", []string{"crash", "point"}, ownSteps, eachServer, one((*occasion).interrupt)},
 	{"receiver", "restart the receiver", []string{"crash"}, sent, eachServer, one((*occasion).restartReceiver)},
-	{"tear", "crash a node in a write, and again after some more", []string{"crash", "point", "powerloss"}, []string{"write"},
-		eachServer, (*occasion).tear},
 	{"pause", "pause a node", []string{"pause"}, ownSteps, wholeZone, first((*occasion).pause)},
 	{"sleep", "pause one node at a time, and drop or delay some of its messages", []string{"pause", "loss", "delay"}, sent,
 		wholeZone, first((*occasion).sleep)},

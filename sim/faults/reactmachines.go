@@ -12,6 +12,7 @@ import (
 var callReactions = []reaction{
 	atCall("kill", "kill a process after an operation", slices.Concat(changes, outputs), "point"),
 	atCall("writeerror", "fail writes", []string{"write"}),
+	atCall("readerror", "fail reads", []string{"read"}),
 	atCall("syncfailure", "fail syncs", []string{"sync"}),
 	atCall("diskfull", "fill a disk", []string{"create", "write", "truncate"}),
 	atCall("reset", "reset connections", []string{"send"}),
@@ -33,7 +34,7 @@ func atCall(kind, text string, operations []string, needs ...string) reaction {
 
 // harmful reports whether the strikes may change the memory or the disk of a node.
 func (f React) harmful() bool {
-	return slices.ContainsFunc([]string{"crash", "kill", "writeerror", "syncfailure", "diskfull"}, f.injects)
+	return slices.ContainsFunc([]string{"crash", "kill", "writeerror", "readerror", "syncfailure", "diskfull"}, f.injects)
 }
 
 // sourceOfCall returns the code location of a system call, or nil if no rule could strike there.

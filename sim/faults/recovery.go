@@ -10,22 +10,16 @@ import (
 // recoveryGenerators returns the generators of kills, and of disks that fail without losing data. If they are requested, each shape gets them as
 // if its With had them.
 func recoveryGenerators(requested bool) []generator {
-	wanted := func(d *draw, kind string) bool { return requested || d.allowed.requests(kind) }
 	return []generator{
 		{kind: "kill", max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
 		{kind: "writeerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
 			f := WriteError{Node: d.node()}
 			f.Rate, f.Once = d.failures()
-			f.Metadata = wanted(d, "writeerror") && d.N(2) == 1
+			f.Metadata = d.N(2) == 1
 			return f
 		}},
 		{kind: "readerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
-			f := ReadError{Node: d.badDisk} // as for unreadable sectors
-			if wanted(d, "readerror") {
-				f.Node = d.node()
-			} else if !d.shape.mayLoseDisk(d.badDisk) {
-				return nil
-			}
+			f := ReadError{Node: d.node()}
 			f.Rate, f.Once = d.failures()
 			return f
 		}},

@@ -11,7 +11,7 @@ import (
 	"seedbed.example/sim/faults"
 )
 
-// Tests that were written without the demanding kinds in mind get them only if they can be expected to cope.
+// Every world gets kills and errors of its disks, unless its test excludes them or the faults that they go beyond.
 func TestWhoGetsTheDemandingKinds(t *testing.T) {
 	const all = "disklimit kill readerror writeerror"
 	for _, test := range []struct {
@@ -19,14 +19,12 @@ func TestWhoGetsTheDemandingKinds(t *testing.T) {
 		shape   faults.Shape
 		want    string
 	}{
-		{"chaos", faults.Shape{}, ""},
-		{"chaos", faults.Shape{With: []string{"kill"}}, "kill"},
-		{"chaos", faults.Shape{Machines: true}, all},
-		{"chaos", faults.Shape{Machines: true, AllNeeded: true}, "disklimit kill writeerror"},
-		{"chaos", faults.Shape{Machines: true, Without: []string{"crash", "diskfull", "unreadable"}}, ""},
-		{"chaos", faults.Shape{AllNeeded: true, With: []string{"readerror"}, Without: []string{"unreadable"}},
-			"readerror"},
-		{"crash", faults.Shape{Machines: true}, "kill"},
+		{"chaos", faults.Shape{}, all},
+		{"chaos", faults.Shape{AllNeeded: true}, all},
+		{"chaos", faults.Shape{Machines: true, AllNeeded: true}, all},
+		{"chaos", faults.Shape{Without: []string{"crash", "diskfull", "unreadable"}}, ""},
+		{"chaos", faults.Shape{With: []string{"readerror"}, Without: []string{"crash", "diskfull", "unreadable"}}, "readerror"},
+		{"crash", faults.Shape{}, "kill"},
 		{"recovery", faults.Shape{AllNeeded: true}, all},
 		{"recovery", faults.Shape{Without: []string{"kill"}}, "disklimit readerror writeerror"},
 	} {

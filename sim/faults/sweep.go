@@ -54,12 +54,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		s.passes = append(s.passes, pass{counts[place], p.Now - origin})
 	})
 	allowed := p.Allowance(shape)
-	s := sweeper{shape: shape, allowed: allowed, base: base, kinds: allowed.Kinds(), requested: slices.Clone(shape.With)}
-	for _, g := range p.generators {
-		if g.requested {
-			s.requested = append(s.requested, g.kind)
-		}
-	}
+	s := sweeper{shape: shape, allowed: allowed, base: base, kinds: allowed.Kinds()}
 	return func() (all [][]Plan) {
 		s.sites = sites
 		for _, site := range sites {
@@ -73,13 +68,12 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 
 // A sweeper makes the plans of a sweep.
 type sweeper struct {
-	shape     Shape
-	allowed   Allowance
-	base      Plan
-	sites     []*site
-	kinds     []string // that the profile may draw
-	outcomes  int      // of crashes so far
-	requested []string // see [aim.onRequest]
+	shape    Shape
+	allowed  Allowance
+	base     Plan
+	sites    []*site
+	kinds    []string // that the profile may draw
+	outcomes int      // of crashes so far
 }
 
 // plans returns those for a site. The passes are spread over the run: at the first one there is little data to lose,
@@ -119,15 +113,12 @@ var powerLosses = slices.Repeat([]PowerLoss{
 	{Lose: 25 * choice.Percent, Tear: 50 * choice.Percent, Reorder: true},
 }, 3)
 
-// tries reports whether the sweep has a kind of fault at an operation.
-func (s *sweeper) tries(f Place, a *aim) bool {
-	switch {
-	case !slices.Contains(s.kinds, a.kind), s.allowed.Excludes("place"):
-		return false
-	case interrupts(a.kind) && s.allowed.Excludes("point"):
+// tries reports whether the sweep has a kind of fault.
+func (s *sweeper) tries(a *aim) bool {
+	if interrupts(a.kind) && s.allowed.Excludes("point") {
 		return false
 	}
-	return !slices.Contains(a.onRequest, f.Operation) || slices.Contains(s.requested, a.kind)
+	return slices.Contains(s.kinds, a.kind) && !s.allowed.Excludes("place")
 }
 
 // add appends the plan with a fault at a place and some others, if the shape allows it.
@@ -143,7 +134,7 @@ func (s *sweeper) add(plans []Plan, f Place, others ...Entry) []Plan {
 
 // variants returns the plans with a fault that begins at about this time, as far as the shape allows them.
 func (s *sweeper) variants(f Place, a *aim, at time.Duration) (plans []Plan) {
-	if !s.tries(f, a) {
+	if !s.tries(a) {
 		return nil
 	}
 	plans = s.add(plans, f)

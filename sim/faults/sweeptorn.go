@@ -22,7 +22,7 @@ const tornOutcomes = 2
 func (s *sweeper) tornWrites(here *site, passes int) (plans []Plan) {
 	crash := here.first
 	crash.Then = "crash"
-	if !s.tries(crash, crash.aim()) {
+	if !s.tries(crash.aim()) {
 		return nil
 	}
 	for _, p := range here.spread(4 * passes) {

@@ -12,8 +12,8 @@ type traits struct {
 	// effects are the other kinds whose effect it has. Whoever excludes one of those can't be expected to survive this.
 	effects []string
 
-	// relative, unless it is "", says that the kind asks more of a system than that one does. It is drawn only for machines,
-	// and not if its relative is excluded. A request overrules both.
+	// relative, unless it is "", says that the kind asks more of a system than that one does. Unless it is requested,
+	// it is not drawn if its relative is excluded.
 	relative string
 
 	// part, unless it is "", is the kind of the single faults that it consists of. Shrinking may replace it by those.
@@ -49,7 +49,7 @@ func (k Kind) splitsInto(part string) Kind {
 	return k
 }
 
-func (k Kind) forMachines(relative string) Kind {
+func (k Kind) beyond(relative string) Kind {
 	k.traits.relative = relative
 	return k
 }

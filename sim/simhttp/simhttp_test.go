@@ -27,10 +27,17 @@ type register struct {
 	text string
 }
 
-func newRegister(disk storage.Disk, lazy bool) http.Handler {
+func newRegister(p *sim.Process, lazy bool) http.Handler {
+	disk := p.Disk()
 	r := &register{disk: disk, lazy: lazy}
 	if file, err := disk.Open("value"); err == nil {
-		value, _ := storage.ReadAll(file)
+		value, err := storage.ReadAll(file)
+		if err == nil {
+			err = disk.SyncDir() // the last process may have been killed before it did that
+		}
+		if err != nil {
+			p.Halt(err)
+		}
 		r.text = string(value)
 	}
 	mux := http.NewServeMux()
@@ -86,7 +93,7 @@ func (c connection) Do(in history.Input) (history.Output, error) {
 
 func storeWorld(lazy bool) simtest.World {
 	return func(w *sim.World) scenarios.Setup {
-		w.Serve("store", simhttp.Serve(func(p *sim.Process) http.Handler { return newRegister(p.Disk(), lazy) }))
+		w.Serve("store", simhttp.Serve(func(p *sim.Process) http.Handler { return newRegister(p, lazy) }))
 		return scenarios.Setup{
 			Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store {
 				return connection{simhttp.Client(p, 50*time.Millisecond)}

@@ -42,6 +42,9 @@ type Pass struct {
 	// Tearable says that a "write" of a node spans several sectors, so that a crash can leave a part of it.
 	Tearable bool
 
+	// CrossesBlock says that it also spans several blocks, so that a disk which fills up takes only a part of it.
+	CrossesBlock bool
+
 	// Answers says that a "send" goes to a client.
 	Answers bool
 

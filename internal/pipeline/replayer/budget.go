@@ -38,9 +38,9 @@ func (s *search) nearbyBudget() budget {
 	costly := isCostly(s.replay.Result)
 	b := budget{nearbyRuns, nearbyEvents}
 	switch {
-	case s.Mistake != "" && costly: // an injected bug is known to be there, so the search ends early as a rule
+	case s.expectsFailure() && costly:
 		return budget{nearbyRuns, manyEvents}
-	case s.Mistake != "":
+	case s.expectsFailure():
 		return budget{100 * nearbyRuns, manyEvents}
 	case costly:
 		b = budget{nearbyMachineRuns, manyEvents}

@@ -41,7 +41,7 @@ var narrowTurns = []turn{
 	},
 }
 
-// wideTurns are for an injected bug, which is known to be there even if these faults seldom show it.
+// wideTurns are for a bug that is likely to be there, even if these faults seldom show it.
 var wideTurns = slices.Concat(narrowTurns, []turn{
 	func(n *neighborhood, v variation) scenarios.Config { return v.stretched(n.original) },
 	withOriginalFaults, withNewFaults,

@@ -35,6 +35,8 @@ type Options struct {
 	StuckAfter time.Duration // likewise
 
 	Progress func(runs int) // if not nil, is called during the search
+
+	hasFailed bool // the run of the file has, with zeros for random numbers
 }
 
 func (o Options) executor() executor.Executor {

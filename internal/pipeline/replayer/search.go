@@ -93,13 +93,16 @@ func (s *search) searchNearPlan(ctx context.Context) error {
 		}
 	}
 	s.near.renamed = len(s.gone) > 0
-	if s.Mistake != "" {
+	if s.expectsFailure() {
 		if err := s.widen(ctx); err != nil {
 			return err
 		}
 	}
 	return s.varyPlan(ctx, s.nearbyBudget())
 }
+
+// expectsFailure reports whether the bug is likely to be there. Such a search is wider and longer, and ends early as a rule.
+func (s *search) expectsFailure() bool { return s.Mistake != "" || s.how.hasFailed }
 
 func (s *search) showProgress() {
 	if s.how.Progress != nil {
@@ -143,7 +146,7 @@ func (s *search) surveyRuns(seeds int) []scenarios.Config {
 	return configs
 }
 
-// widen adds the run from which the failure of an injected bug was shrunk to the neighborhood.
+// widen adds the run from which the failure was shrunk to the neighborhood.
 func (s *search) widen(ctx context.Context) error {
 	config := s.near.larger
 	config.Plan, config.Mixed = nil, true

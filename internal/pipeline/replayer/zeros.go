@@ -2,9 +2,11 @@ package replayer
 
 import (
 	"context"
+	"slices"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim/choice"
 )
 
@@ -22,13 +24,26 @@ func (r savedRun) withRandomNumbers(replay *Replay) savedRun {
 	}
 	random := *r.Repro
 	random.Choices = choice.Calm(r.Seed).Mode()
-	random.Listed = nil // its steps have the zeros too
+	if r.Listed != nil {
+		random.Listed = new(*r.Listed)
+		random.Listed.List = withoutRandomDraws(r.Listed.List)
+	}
 	return savedRun{&random}
+}
+
+// withoutRandomDraws returns steps that get new random numbers when they are taken.
+func withoutRandomDraws(list []steplist.Step) []steplist.Step {
+	isRandom := func(d steplist.Draw) bool { return d.Domain == ofRandom }
+	list = slices.Clone(list)
+	for i := range list {
+		list[i].Draws = slices.DeleteFunc(slices.Clone(list[i].Draws), isRandom)
+	}
+	return list
 }
 
 // confirm makes the verdict of a failure with zeros unknown, unless this run or one near it fails too.
 func (r savedRun) confirm(ctx context.Context, how Options, withZeros *Replay) (*Replay, error) {
-	how.Record = false
+	how.Record, how.hasFailed = false, true
 	random, err := Renew(ctx, r.Repro, how)
 	if err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package explore_test
 
 import (
+	"strings"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -39,6 +40,7 @@ func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
 // Nodes and processes run the same with every version of Go and of modules.
 func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
+	repro.Version = store.ReproVersion
 	repro.Mistake, repro.Versions = "", store.Versions{Go: "go1.0", Modules: "example.com/log@v1.0.0"}
 	replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
 	if err != nil {
@@ -47,5 +49,17 @@ func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 	const want = "passes: its run holds, and no other was tried"
 	if got := replay.Conclusion(); got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestPassingReplaySaysThatItsFileIsOlder(t *testing.T) {
+	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
+	repro.Version, repro.Mistake = 4, ""
+	replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(replay.Conclusion(), "saved by an older release") {
+		t.Errorf("got %q", replay.Conclusion())
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestReportNamesFaultsThatWereNeverInjected(t *testing.T) {
 	crash := map[string]string{"faults": "crash"}
 	benign := run(t, explore.Hunt{Scenario: coin(nil), Seeds: 1, Config: scenarios.Config{Choices: choice.Mode{Benign: true}, Parameters: crash}})
-	if diff := cmp.Diff([]string{"crash", "crashloop", "pause", "powerloss", "slow"}, benign.NeverInjected(1)); diff != "" {
+	if diff := cmp.Diff([]string{"crash", "crashloop", "kill", "pause", "powerloss", "slow"}, benign.NeverInjected(1)); diff != "" {
 		t.Errorf("benign run (-want +got):\n%s", diff)
 	}
 	many := run(t, explore.Hunt{Scenario: coin(nil), Seeds: 100, KeepGoing: true, Config: scenarios.Config{Parameters: crash}})

@@ -169,18 +169,18 @@ func TestPCTWithAPlanDelaysOnlyIfItMay(t *testing.T) {
 }
 
 func TestAnyInputDrawsOnlyRequestedFaults(t *testing.T) {
-	for _, with := range [][]string{nil, {"writeerror"}} {
+	for _, with := range [][]string{nil, {"clockstep"}} {
 		var unrequested atomic.Value
 		h := explore.Hunt{Scenario: greeters(scenarios.Setup{With: with}), Strategy: "any", Seeds: 99}
 		h.Observe = func(r *scenarios.Result) {
-			for _, kind := range []string{"writeerror", "readerror", "disklimit", "kill", "reset", "stall"} {
+			for _, kind := range []string{"clockstep", "syncignored"} {
 				if r.Injected[kind] > 0 && !slices.Contains(with, kind) {
 					unrequested.Store(kind)
 				}
 			}
 		}
 		report, _ := mustHold(t, h)
-		if unrequested.Load() != nil || with != nil && report.Injected["writeerror"] == 0 {
+		if unrequested.Load() != nil || with != nil && report.Injected["clockstep"] == 0 {
 			t.Errorf("with %v: injected %v", with, report.Injected)
 		}
 	}

@@ -3,6 +3,7 @@ package explore_test
 import (
 	"bytes"
 	"context"
+	"io"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -25,7 +26,9 @@ func counter(store func(d storage.Disk, count []byte) error, change func(*scenar
 		server := w.Serve("server", func(p *sim.Process) {
 			count := []byte{0}
 			if file, err := p.Disk().Open("count"); err == nil {
-				file.ReadAt(count, 0)
+				if _, err := file.ReadAt(count, 0); err != nil && err != io.EOF {
+					p.Halt(err)
+				}
 			}
 			for {
 				from, _, _ := p.Receive(sim.MaxTime)
