@@ -87,7 +87,7 @@ func useStore(t *testing.T, program, frozen string) {
 	})
 }
 
-// checkFlags looks for the flags of all releases. They are those of package cli, whose test compares their types and
+// checkFlags looks for the flags of the latest release. They are those of package cli, whose test compares their types and
 // defaults.
 func checkFlags(t *testing.T, program string) {
 	text := strings.Join(compatibility.Promised(t, "..", "flags.txt"), "\n")

@@ -21,30 +21,27 @@ func Releases(t *testing.T, root string) []string {
 	return strings.Fields(string(text))
 }
 
-// description returns the path of a file that describes a part of a release's interface, with a fact in each line.
-func description(root, release, name string) string {
-	return filepath.Join(root, "testdata", "released", release, "interface", name)
+// latest returns the released commit whose interface is promised.
+func latest(t *testing.T, root string) string {
+	t.Helper()
+	releases := Releases(t, root)
+	return releases[len(releases)-1]
 }
 
-// Promised returns the facts that any release has in its description with a name, such as "flags.txt".
+// description returns the path of a file that describes a part of the latest release's interface, with a fact in each line.
+func description(t *testing.T, root, name string) string {
+	t.Helper()
+	return filepath.Join(root, "testdata", "released", latest(t, root), "interface", name)
+}
+
+// Promised returns the facts of the description with a name, such as "flags.txt".
 func Promised(t *testing.T, root, name string) []string {
 	t.Helper()
-	var facts []string
-	for _, release := range Releases(t, root) {
-		text, err := os.ReadFile(description(root, release, name))
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // an older release has fewer descriptions, and the checksums notice one that is lost
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		facts = append(facts, strings.Split(strings.TrimSpace(string(text)), "\n")...)
+	text, err := os.ReadFile(description(t, root, name))
+	if err != nil {
+		t.Fatal(err)
 	}
-	if len(facts) == 0 {
-		t.Fatalf("no release has a description %s", name)
-	}
-	slices.Sort(facts)
-	return slices.Compact(facts)
+	return strings.Split(strings.TrimSpace(string(text)), "\n")
 }
 
 // Offers checks that today's facts about an interface include all that are [Promised]. If the latest release lacks
@@ -52,17 +49,16 @@ func Promised(t *testing.T, root, name string) []string {
 func Offers(t *testing.T, root, name string, facts []string) {
 	t.Helper()
 	facts = slices.Compact(slices.Sorted(slices.Values(facts)))
-	releases := Releases(t, root)
-	latest := description(root, releases[len(releases)-1], name)
-	if _, err := os.Stat(latest); errors.Is(err, fs.ErrNotExist) && !t.Failed() {
-		if err := os.WriteFile(latest, []byte(strings.Join(facts, "\n")+"\n"), 0o644); err != nil {
+	file := description(t, root, name)
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) && !t.Failed() {
+		if err := os.WriteFile(file, []byte(strings.Join(facts, "\n")+"\n"), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		t.Errorf("%s did not exist, and has been written", latest)
+		t.Errorf("%s did not exist, and has been written", file)
 	}
 	for _, fact := range Promised(t, root, name) {
 		if _, ok := slices.BinarySearch(facts, fact); !ok {
-			t.Errorf("a release has this, which is gone or has changed: %s", fact)
+			t.Errorf("the release has this, which is gone or has changed: %s", fact)
 		}
 	}
 }

@@ -1,3 +1,3 @@
-// Package compatibility tests the promises of docs/reference/compatibility.md: what a release offered keeps working, and what
-// it stored keeps opening. The API of the public packages is compared by .ci/compatibility.
+// Package compatibility tests the promises of docs/reference/compatibility.md: what the latest release has documented keeps
+// working, and what any release has stored keeps opening. The documented API is compared by .ci/compatibility.
 package compatibility

@@ -59,6 +59,7 @@ var openers = []opener{
 	{`(live/register)/(value|\.seedbed-live/version)`, serveRegister},
 	{`(live/raft)/(wal|snapshot|\.seedbed-live/version)`, serveRaft},
 	{`(fleet)/(findings\.json|streams/KV_seedbed-(findings|pieces)/.*)`, openFindings},
+	{`(interface/api\.txt)`, testedBy(".ci/compatibility")},
 	{`(interface/flags\.txt)`, testedBy("cli/compatibility_test.go")},
 	{`(interface/fleet\.txt)`, testedBy("fleet/compatibility_test.go")},
 	{`(interface/schema\.txt)`, testedBy("internal/dev/reference/schema_test.go")},
@@ -68,14 +69,15 @@ var openers = []opener{
 	{`(interface/test\.txt)`, testedBy("internal/dev/compatibility/testcommand_test.go")},
 }
 
-// testedBy is for a file that another test opens by its name, in the directory of each release.
+// testedBy is for a file that another test opens by its name, in the directory of a release. Of the descriptions of
+// interfaces, only those of the latest release are promised.
 func testedBy(test string) func(t *testing.T, file string) {
 	return func(t *testing.T, file string) {
 		commit, _, _ := strings.Cut(strings.TrimPrefix(file, frozen+"/"), "/")
 		if !slices.Contains(compatibility.Releases(t, root), commit) {
 			t.Errorf("testdata/releases.txt lacks %s", commit)
 		}
-		if !bytes.Contains(read(t, root+test), []byte(`"`+path.Base(file)+`"`)) {
+		if !bytes.Contains(read(t, root+test), []byte(path.Base(file)+`"`)) {
 			t.Errorf("%s does not open %s", test, file)
 		}
 	}

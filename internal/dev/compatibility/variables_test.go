@@ -59,6 +59,9 @@ func TestVariablesRemain(t *testing.T) {
 
 	test(0, "SEEDBED_DOCTOR=1", "SEEDBED_FROM=7", "SEEDBED_DOCTOR_OUT=doctor.txt")
 	contains(t, string(read(t, filepath.Join(dir, "doctor.txt"))), "seedbed-doctor 7 ")
+	test(0, "SEEDBED_COUNTS=counts.jsonl")
+	contains(t, string(read(t, filepath.Join(dir, "counts.jsonl"))), "TestIdleServer")
+	names = append(names, "SEEDBED_COUNTS")
 	const fails, small = "IDLE_SERVER_FAILS=yes", "SEEDBED_SET=faults=calm operations=2"
 	test(0, fails, small, "SEEDBED_HUNTS=2")
 	test(1, fails, small, "SEEDBED_TRACE=trace.jsonl", "SEEDBED_SUMMARY=summary.md", "SEEDBED_DISKS=disks")
