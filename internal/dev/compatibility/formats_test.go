@@ -300,7 +300,11 @@ func openFindings(t *testing.T, dir string) {
 	}
 }
 
-// runSchedules checks that each test of a directory fails with its schedule, and passes without it.
+// sameRuns matches a schedule that was found with today's scheduling points.
+var sameRuns = regexp.MustCompile(`^version [6-9]`)
+
+// runSchedules checks that each test of a directory fails with its schedule, and passes without it. An older schedule may
+// need the search that renews it.
 func runSchedules(t *testing.T, dir string) {
 	failures := map[string]string{
 		"TestCounter":                  "got 1, want 2",
@@ -326,7 +330,14 @@ func runSchedules(t *testing.T, dir string) {
 	out, _ := seedbed(t, work, 1, "test", "-vet=off", "-count=1", ".")
 	for _, file := range saved {
 		test := filepath.Base(filepath.Dir(file))
-		contains(t, out, "--- FAIL: "+test, failures[test], test+"/"+filepath.Base(file))
+		contains(t, out, "--- FAIL: "+test, failures[test])
+		atOnce := "schedule: testdata/seedbed/" + test + "/" + filepath.Base(file)
+		if sameRuns.Match(read(t, file)) || strings.Contains(out, atOnce) {
+			contains(t, out, atOnce)
+		} else {
+			contains(t, out, "Saved: testdata/seedbed/"+test+"/")
+			t.Logf("%s fails after a search", test)
+		}
 	}
 	if err := os.RemoveAll(filepath.Join(work, "testdata")); err != nil {
 		t.Fatal(err)

@@ -158,6 +158,11 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m.write("counter_test.go", fixed)
 	m.want(0, "0.schedule: fixed", test)
 
+	// The choices of an older version may be for other scheduling points, so they alone show no fix.
+	m.write(savedSchedule, strings.Replace(original, "version 7", "version 5", 1))
+	m.want(0, "0.schedule: fixed.*A search of 300 runs found no failure", test)
+	m.write(savedSchedule, original)
+
 	m.write("counter_test.go", strings.Replace(lostUpdate, "if value != 2 {",
 		`t.Run("a", func(*testing.T) {}); if t.Run("b", func(*testing.T) {}); false {`, 1))
 	m.want(3, "0.schedule: unknown: it may be for a subtest", "seedbed test -vet=off -run Counter/a .")

@@ -20,7 +20,7 @@
 // schedule:
 //
 //   - At a scheduling point, a goroutine waits until the others have run. Scheduling points are
-//     all operations that synchronize, sleeps, and system calls. Machines and older schedules have fewer.
+//     all operations that synchronize, sleeps, and system calls. Machines have fewer.
 //   - A goroutine that could run again lets the others go first.
 //   - A goroutine runs only when no other can.
 //   - A select takes another of the cases that are ready.

@@ -334,7 +334,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	// A test that was not written for a bubble can run in one. There it may call t.Run and t.Parallel,
 	// and goroutines may be left at its end. It can't use what is outside.
 	{file: "testing/testing.go", anchor: "	isSynctest  bool\n",
-		after: "	inBubble, inSequence bool // and was not written for it; its subtests are not parallel\n" +
+		after: "	inBubble bool // and was not written for it\n" +
 			"	lacksBubble bool // see SeedbedNested\n	lastLogged string\n"},
 	{file: "testing/testing.go", anchor: "	if t.isSynctest {\n		panic(\"testing: t.Parallel",
 		before: "	if t.seedbedSequential() {\n		return\n	}\n"},

@@ -79,18 +79,16 @@ func verboseRun(t *testing.T, b *Binary, test, schedule string) string {
 	return string(output)
 }
 
-func TestOlderSchedulesKeepTheOrderOfASyncMap(t *testing.T) {
+func TestSeedOfAScheduleOrdersASyncMap(t *testing.T) {
 	b := build(t, "drawn")
-	for _, c := range []struct{ version, orders int }{{5, 1}, {6, 2}} {
-		verdicts := make(map[bool]bool)
-		for seed := range 12 {
-			schedule := fmt.Sprintf("version %d\nseed %d\nprocess 2026-12-26T12:00:00Z\nend\n", c.version, seed)
-			output := verboseRun(t, b, "TestSyncMapOfInit", schedule)
-			verdicts[strings.Contains(output, "--- PASS")] = true
-		}
-		if len(verdicts) != c.orders {
-			t.Errorf("version %d has %d orders, want %d", c.version, len(verdicts), c.orders)
-		}
+	verdicts := make(map[bool]bool)
+	for seed := range 12 {
+		schedule := fmt.Sprintf("version %d\nseed %d\nprocess 2026-12-26T12:00:00Z\nend\n", version, seed)
+		output := verboseRun(t, b, "TestSyncMapOfInit", schedule)
+		verdicts[strings.Contains(output, "--- PASS")] = true
+	}
+	if len(verdicts) != 2 {
+		t.Errorf("all seeds have the verdict %v, want both orders", verdicts)
 	}
 }
 

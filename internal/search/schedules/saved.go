@@ -50,17 +50,9 @@ func textOf(path string) string {
 	return strings.ReplaceAll(string(text), "\r", "\n")
 }
 
-// runsApart matches the schedules that a test binary repeats in a new process: those since version 3.
-var runsApart = regexp.MustCompile(`version\s+[3-9]`)
-
 // environment returns that of a process that runs tests as go test does.
 func (s *Saved) environment() []string {
 	env := append(os.Environ(), DirectoryVariable+"="+s.Directory)
-	if slices.ContainsFunc(s.Paths, func(path string) bool { // an old schedule runs in this process
-		return !runsApart.MatchString(textOf(path))
-	}) {
-		env = append(env, bubbleTimers())
-	}
 	if s.IgnoreLeaks {
 		env = append(env, ignoreLeaks)
 	}
