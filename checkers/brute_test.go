@@ -344,8 +344,8 @@ func TestMinimizedOperationsAreAllNeeded(t *testing.T) {
 		if f == nil {
 			return Holds
 		}
-		m := newMinimizer(t.Context(), model)
-		few, at := m.firstFailure(*f)
+		m := newMinimizer(t.Context(), model, 1)
+		few, at, _ := m.firstFailure(*f)
 		kept := m.reduce(few, at)
 		if linearizable(fromPorcupine(kept), model.ID) {
 			t.Fatalf("%v is linearizable\n%s", kept, show(h))

@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/anishathalye/porcupine"
@@ -17,6 +18,7 @@ type Counterexample struct {
 	// linearizability, the history up to its return is the shortest one that is
 	// not linearizable, unless a shorter one was too hard to decide. With a general
 	// model, the operations under way at that time count with their later answers.
+	// It is the zero Operation if it was too hard to find which answer that is.
 	Unexplained history.Operation
 	// Operations are sufficient to show the violation. They include Unexplained
 	// and are in the order of their calls.
@@ -47,6 +49,16 @@ func (m *minimizer) newCounterexample(operations []history.Operation, needed []p
 	addWitnesses(c, operations)
 	c.Kind, c.Reason = explain(c, operations, func() string { return m.suspect(c, operations) })
 	return c
+}
+
+// withoutCulprit returns the counterexample of needed operations among which the impossible answer was not found.
+func withoutCulprit(operations []history.Operation, needed []porcupine.Operation) *Counterexample {
+	isNeeded := callsOf(needed)
+	return &Counterexample{
+		Key:        keyOf(needed),
+		Operations: slices.DeleteFunc(slices.Clone(operations), func(op history.Operation) bool { return !isNeeded[int64(op.Invoked)] }),
+		Reason:     "no order of these operations allows all their answers, and the search has ended before it found which one is wrong",
+	}
 }
 
 // callsOf returns the set of the calls of operations, which identify them.

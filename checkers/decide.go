@@ -11,6 +11,7 @@ import (
 type failure struct {
 	operations []porcupine.Operation
 	prefix     int64 // everything that returned up to this moment seems linearizable
+	steps      int   // that Porcupine has taken to find that they are not
 }
 
 // decide decides whether operations on one key are linearizable, within a
@@ -26,7 +27,7 @@ func (s *search) decide(operations []porcupine.Operation, steps int) (failure, p
 			}
 			return f, porcupine.Illegal
 		}
-		return failure{operations, found.reached}, porcupine.Illegal
+		return failure{operations, found.reached, found.steps}, porcupine.Illegal
 	case porcupine.Unknown:
 		return s.decideByReads(operations, steps)
 	default:
@@ -41,7 +42,7 @@ const longestLateFailure = 10_000
 // it after the first return after which the history is not linearizable. If the check can't
 // decide all beginnings of the history, it returns all operations, and an earlier moment.
 func (s *search) firstConflict(operations []porcupine.Operation) failure {
-	f := failure{operations, 0}
+	f := failure{operations: operations}
 	if s.direct == nil {
 		return f
 	}
@@ -111,7 +112,7 @@ func (s *search) decideByReads(operations []porcupine.Operation, steps int) (fai
 		few := onlyRelated(begun, at)
 		found := s.check(few, stepsPerRead*len(few))
 		if found.result == porcupine.Illegal {
-			return failure{operations, at - 1}, porcupine.Illegal
+			return failure{operations, at - 1, found.steps}, porcupine.Illegal
 		}
 		left -= found.steps + len(few) // each question costs something
 	}

@@ -26,16 +26,36 @@ const (
 	minimizerWork = 30_000_000
 )
 
-func newMinimizer(ctx context.Context, model models.Model) *minimizer {
-	return &minimizer{newSearch(limited(ctx, minimizerWork), model), minimizerSteps, minimizerSteps / 10}
+// newMinimizer returns a minimizer with a multiple of the usual limits.
+func newMinimizer(ctx context.Context, model models.Model, multiple int) *minimizer {
+	steps := multiple * minimizerSteps
+	return &minimizer{newSearch(limited(ctx, int64(multiple)*minimizerWork), model), steps, steps / 10}
+}
+
+// hardness returns the multiple of a minimizer's limits with which a question may be twice as hard as a failure was, and
+// with which there are enough steps to bisect its operations.
+func (f failure) hardness() int {
+	const stepsPerOperation, usualQuestion = 4, minimizerSteps / 10
+	return 1 + 2*(f.steps+stepsPerOperation*len(f.operations))/usualQuestion
 }
 
 // minimize returns a counterexample for a failure; all is the whole history.
 func minimize(ctx context.Context, model models.Model, f failure, all []history.Operation) *Counterexample {
-	m := newMinimizer(ctx, model)
-	kept, at := m.firstFailure(f)
+	m := newMinimizer(ctx, model, 1)
+	kept, at, found := m.firstFailure(f)
+	if !found {
+		kept, at = newMinimizer(ctx, model, f.hardness()).bisect(f)
+		m = newMinimizer(ctx, model, 1)
+	}
 	kept = m.reduce(kept, at)
-	return m.newCounterexample(onKey(all, keyOf(kept)), kept, at)
+
+	// So far an undecided question has counted as one without a failure, so the answer at that time may be innocent.
+	kept, at, proven := newMinimizer(ctx, model, f.hardness()).lastNeeded(kept)
+	operations := onKey(all, keyOf(kept))
+	if !proven {
+		return withoutCulprit(operations, kept)
+	}
+	return m.newCounterexample(operations, kept, at)
 }
 
 // onKey returns the operations on a key. It makes no copy of a history that has only this key.
@@ -51,38 +71,77 @@ func onKey(all []history.Operation, key string) (some []history.Operation) {
 	return some
 }
 
-// fails reports whether operations are certainly not linearizable. Questions
-// get easier as operations get fewer, so it gives up on a question that is much
-// harder than the last successful one.
-func (m *minimizer) fails(operations []porcupine.Operation) bool {
+// ask decides whether operations are linearizable. Questions get easier as
+// operations get fewer, so it gives up on a question that is much harder than
+// the last one that has failed.
+func (m *minimizer) ask(operations []porcupine.Operation) porcupine.CheckResult {
 	if m.left <= 0 || m.expired() {
 		m.left = 0
-		return false
+		return porcupine.Unknown
 	}
 	found := m.check(operations, min(m.question, m.left))
 	m.left -= found.steps + len(operations) // each question costs something
-	if found.result != porcupine.Illegal {
-		return false
+	if found.result == porcupine.Illegal {
+		m.question = min(m.question, 1000+2*found.steps)
 	}
-	m.question = min(m.question, 1000+2*found.steps)
-	return true
+	return found.result
+}
+
+// fails reports whether operations are certainly not linearizable.
+func (m *minimizer) fails(operations []porcupine.Operation) bool {
+	return m.ask(operations) == porcupine.Illegal
 }
 
 // firstFailure finds the first return after which the history is not
-// linearizable, and operations up to there that are not. If that takes too many
-// steps, it returns the last return and all operations.
-func (m *minimizer) firstFailure(f failure) (operations []porcupine.Operation, at int64) {
-	all := returns(f.operations)
-	for _, at := range all {
+// linearizable, and operations up to there that are not. It reports false if
+// that takes too many steps.
+func (m *minimizer) firstFailure(f failure) (operations []porcupine.Operation, at int64, found bool) {
+	for _, at := range returns(f.operations) {
 		if at <= f.prefix || m.left <= 0 {
 			continue
 		}
 		if few, found := m.withFewReads(until(f.operations, at), at); found {
-			return few, at
+			return few, at, true
 		}
 	}
-	last := all[len(all)-1]
-	return until(f.operations, last), last
+	return nil, 0, false
+}
+
+// bisect is [minimizer.firstFailure] with few questions, which have all reads. It returns the earliest failure that it
+// could show, which is the whole one if there is no other.
+func (m *minimizer) bisect(f failure) (operations []porcupine.Operation, at int64) {
+	all := returns(f.operations)
+	first, _ := slices.BinarySearch(all, f.prefix+1)
+	before, after := first-1, len(all)-1
+
+	// The failure is usually just after the prefix, and questions beyond it are the hard ones.
+	for stride := 1; before < after-1; stride *= 2 {
+		next := min(before+stride, (before+after)/2)
+		if m.fails(until(f.operations, all[next])) {
+			after = next
+		} else {
+			before = next
+		}
+	}
+	return until(f.operations, all[after]), all[after]
+}
+
+// lastNeeded takes the last answers from operations that are not linearizable, for as long as they stay so. It returns the
+// rest and the time of its last answer, and reports whether the rest is certainly linearizable without that answer.
+func (m *minimizer) lastNeeded(operations []porcupine.Operation) (rest []porcupine.Operation, at int64, proven bool) {
+	for {
+		answers := returns(operations)
+		at = answers[len(answers)-1]
+		if len(answers) == 1 {
+			return operations, at, true
+		}
+		earlier := until(operations, answers[len(answers)-2])
+		result := m.ask(earlier)
+		if result != porcupine.Illegal {
+			return operations, at, result == porcupine.Ok
+		}
+		operations = earlier
+	}
 }
 
 // withFewReads looks for operations that are not linearizable, with as few

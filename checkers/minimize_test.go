@@ -1,13 +1,18 @@
 package checkers
 
 import (
+	"context"
+	"fmt"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/anishathalye/porcupine"
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"seedbed.example/sim/choice"
+	"seedbed.example/sim/history"
 )
 
 func TestCounterexampleOfALongHistoryIsShort(t *testing.T) {
@@ -59,14 +64,113 @@ func TestMinimizerWithFewStepsIsCorrect(t *testing.T) {
 	all := stale(1, 100, 20*choice.Percent).Operations()
 	f, _ := s.decideAll(all, byKey(all), 1<<20)
 	for _, steps := range []int{0, 1, 10, 100, 300} {
-		m := newMinimizer(t.Context(), kv())
+		m := newMinimizer(t.Context(), kv(), 1)
 		m.left, m.direct = steps, nil
-		few, at := m.firstFailure(*f)
+		few, at := m.bisect(*f)
 		if kept := m.reduce(few, at); porcupine.CheckOperations(kv().Porcupine, kept) {
 			t.Errorf("%d steps: %v is linearizable", steps, kept)
 		}
 		if m.left > 0 {
 			t.Errorf("%d steps: %d are left, want 0", steps, m.left)
 		}
+	}
+}
+
+// crowded returns a correct history of a register with five values, in which some writes time out. Its failures are hard
+// to show, since many writes can explain each read.
+func crowded(seed choice.Seed, operations int) *history.History {
+	const clients, values = 8, 5
+	draw := choice.NewStream(seed, "test", "crowded")
+	h := new(history.History)
+	store := make(map[string]history.Output)
+	type pending struct {
+		id  history.ID
+		in  history.Input
+		out *history.Output // nil until the operation has taken effect
+	}
+	var open [clients]*pending
+	for now := time.Duration(0); h.Len() < operations; now += time.Microsecond {
+		client := int(draw.N(clients))
+		switch p := open[client]; {
+		case p == nil:
+			old, value := fmt.Sprint(draw.N(values)), fmt.Sprint(draw.N(values))
+			inputs := []history.Input{{F: history.Read}, {F: history.Write, Value: value}, {F: history.CAS, Old: old, Value: value}}
+			in := inputs[draw.N(uint64(len(inputs)))]
+			open[client] = &pending{id: h.Invoke(client, now, in), in: in}
+		case p.out == nil:
+			p.out = new(apply(store, p.in))
+		case p.in.F == history.Write && draw.Occurs(4*choice.Percent):
+			h.Return(p.id, now, history.Unknown, nil)
+			open[client] = nil
+		case refused(p.in, *p.out):
+			h.Return(p.id, now, history.Failed, nil)
+			open[client] = nil
+		default:
+			h.Return(p.id, now, history.OK, *p.out)
+			open[client] = nil
+		}
+	}
+	return h
+}
+
+// withEmptyRead lets a read near the end of a history find nothing, and returns it.
+func withEmptyRead(h *history.History) *history.Operation {
+	all := h.Operations()
+	for i := len(all) * 3 / 4; ; i++ {
+		if read := &all[i]; function(read.Input) == history.Read && read.Outcome == history.OK {
+			read.Output = history.Output{}
+			return read
+		}
+	}
+}
+
+func TestHardFailureIsBlamedOnItsWrongAnswer(t *testing.T) {
+	for _, seed := range []choice.Seed{4, 10} {
+		h := crowded(seed, 400)
+		wrong := withEmptyRead(h)
+		all := h.Operations()
+		s := newSearch(unlimited(t.Context()), kv())
+		f, _ := s.decideAll(all, byKey(all), 1<<20)
+		_, _, found := newMinimizer(t.Context(), kv(), 1).firstFailure(*f)
+		if found {
+			t.Errorf("seed %d: the usual steps are enough, so this is no hard failure", seed)
+		}
+		c := minimize(t.Context(), kv(), *f, all)
+		if c.Unexplained.Invoked != wrong.Invoked {
+			t.Errorf("seed %d: the read of event %d is wrong, but the counterexample is: %v", seed, wrong.Invoked, c)
+		}
+	}
+}
+
+func TestNoOperationIsBlamedWithoutAProof(t *testing.T) {
+	h := crowded(1, 100)
+	withEmptyRead(h)
+	all := h.Operations()
+	f, _ := newSearch(unlimited(t.Context()), kv()).decideAll(all, byKey(all), 1<<20)
+	ended, stop := context.WithCancel(t.Context())
+	stop()
+	c := minimize(ended, kv(), *f, all)
+	if c.Unexplained.Invoked != 0 || strings.Contains(c.Reason, "client") || len(c.Operations) == 0 {
+		t.Errorf("the counterexample blames event %d: %v", c.Unexplained.Invoked, c)
+	}
+}
+
+// The last answer of a failure may have no part in it.
+func TestLastNeededAnswerIsBlamed(t *testing.T) {
+	h := crowded(1, 40)
+	wrong := withEmptyRead(h)
+	var operations []porcupine.Operation
+	for _, op := range h.Operations() {
+		if matters(&op) {
+			operations = append(operations, converted(&op))
+		}
+	}
+	answers := returns(operations)
+	if answers[len(answers)-1] == int64(wrong.Returned) {
+		t.Fatal("the wrong answer is the last one")
+	}
+	_, at, proven := newMinimizer(t.Context(), kv(), 1).lastNeeded(operations)
+	if !proven || at != int64(wrong.Returned) {
+		t.Errorf("event %d is blamed, proven: %v; want event %d", at, proven, wrong.Returned)
 	}
 }

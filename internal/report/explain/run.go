@@ -45,8 +45,11 @@ func ViolatedAt(r *scenarios.Result) time.Duration {
 	if found := r.World.Violations(); len(found) > 0 {
 		return found[0].At
 	}
-	if len(r.Violations) > 0 && r.Violations[0].Counterexample != nil {
-		return r.Violations[0].Counterexample.Unexplained.Return
+	if len(r.Violations) > 0 {
+		c := r.Violations[0].Counterexample
+		if c != nil && c.Unexplained.Invoked != 0 {
+			return c.Unexplained.Return
+		}
 	}
 	return r.Simulated
 }
