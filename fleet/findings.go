@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -37,8 +36,8 @@ func (c *client) Findings(ctx context.Context) ([]store.Finding, error) {
 
 // all returns the findings by the key of their property.
 func (c *client) all(ctx context.Context) (map[string][]store.Finding, error) {
-	keys, err := try(ctx, func(ctx context.Context) ([]string, error) { return c.findings.Keys(ctx) })
-	if err != nil && !errors.Is(err, jetstream.ErrNoKeysFound) {
+	keys, err := try(ctx, c.keys)
+	if err != nil {
 		return nil, err
 	}
 	found := make(map[string][]store.Finding)
@@ -52,6 +51,24 @@ func (c *client) all(ctx context.Context) (map[string][]store.Finding, error) {
 		}
 	}
 	return found, nil
+}
+
+// keys lists those of the findings, also deleted ones. It asks the stream of the bucket, whose answer is whole or missing.
+// KeyValue.Keys would return the keys so far, and no error, when ctx ends.
+func (c *client) keys(ctx context.Context) (keys []string, err error) {
+	stream, err := c.streams.Stream(ctx, "KV_"+c.findings.Bucket())
+	if err != nil {
+		return nil, err
+	}
+	prefix := "$KV." + c.findings.Bucket() + "."
+	info, err := stream.Info(ctx, jetstream.WithSubjectFilter(prefix+">"))
+	if err != nil {
+		return nil, err
+	}
+	for subject := range info.State.Subjects {
+		keys = append(keys, strings.TrimPrefix(subject, prefix))
+	}
+	return keys, nil
 }
 
 // earlier returns the keys of the findings that a new hunt tries again: those of the same scenario and mistake.
