@@ -1,8 +1,11 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
+	"fmt"
 	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
@@ -21,16 +24,17 @@ type resultReader struct {
 
 // read returns the next results. If there are none, it waits for a moment.
 func (r *resultReader) read(ctx context.Context) ([]jetstream.Msg, error) {
-	const batch, patience = 500, 200 * time.Millisecond
+	const longestBatch, patience = 500, 200 * time.Millisecond
 	if r.consumer == nil {
 		if err := r.subscribe(ctx); err != nil {
 			return nil, err
 		}
 	}
+	// A server with the setting max_request_batch gives its limit to each consumer.
+	batch := min(longestBatch, cmp.Or(r.consumer.CachedInfo().Config.MaxRequestBatch, longestBatch))
 	fetched, err := r.consumer.Fetch(batch, jetstream.FetchMaxWait(patience))
 	if err != nil {
-		r.consumer = nil
-		return nil, ctx.Err()
+		return nil, r.dropConsumer(ctx, err)
 	}
 	var results []jetstream.Msg
 	for m := range fetched.Messages() {
@@ -43,10 +47,24 @@ func (r *resultReader) read(ctx context.Context) ([]jetstream.Msg, error) {
 		r.last = about.Sequence.Stream
 		results = append(results, m)
 	}
-	if fetched.Error() != nil || len(results) == 0 && r.mayHaveMissed(ctx) {
+	if err := fetched.Error(); err != nil {
+		return results, r.dropConsumer(ctx, err)
+	}
+	if len(results) == 0 && r.mayHaveMissed(ctx) {
 		r.consumer = nil
 	}
 	return results, ctx.Err()
+}
+
+// dropConsumer gives up the consumer after a request has failed. It returns an error if another would fare no better.
+func (r *resultReader) dropConsumer(ctx context.Context, err error) error {
+	isGone := errors.Is(err, jetstream.ErrConsumerDeleted) || errors.Is(err, jetstream.ErrConsumerLeadershipChanged)
+	if !isGone && !temporary(err) {
+		return fmt.Errorf("the server refuses to send the results of the hunt: %w", err)
+	}
+	r.consumer = nil
+	pause(ctx, reconnectWait) // the server keeps each consumer for a minute, and limits their number
+	return ctx.Err()
 }
 
 // subscribe creates a consumer for the results that have not arrived.

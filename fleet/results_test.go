@@ -1,9 +1,12 @@
 package fleet
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/nats-io/nats-server/v2/server"
 
 	"seedbed.example/internal/search/explore"
 )
@@ -40,5 +43,35 @@ func TestResultThatIsLostOnTheWayIsReadAgain(t *testing.T) {
 				t.Errorf("-stored +read:\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestResultsAreReadInTheBatchesThatTheServerAllows(t *testing.T) {
+	const limit = 2
+	port := serveWith(t, &server.Options{JetStreamLimits: server.JSLimitOpts{MaxRequestBatch: limit}})
+	joined, _ := mustJoin(t, clientOf(t, port), explore.Hunt{Scenario: failing(), Seeds: 1})
+	const results = 5
+	for i := range results {
+		if _, err := joined.add(t.Context(), joined.subject("result", "seeds", fmt.Sprint(i)), nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	reader := resultReader{hunt: joined}
+	read := 0
+	for tries := 0; tries < 50 && read < results; tries++ {
+		messages, err := reader.read(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		read += len(messages)
+	}
+	if read != results {
+		t.Fatalf("%d of %d results are read", read, results)
+	}
+
+	// Any other refusal is an error, since the server would refuse a new consumer the same.
+	reader.consumer.CachedInfo().Config.MaxRequestBatch = limit + 1
+	if _, err := reader.read(t.Context()); err == nil || !strings.Contains(err.Error(), "MaxRequestBatch of 2") {
+		t.Errorf("got the error %v, want the refusal of the server", err)
 	}
 }

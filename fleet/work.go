@@ -271,11 +271,14 @@ func (h *hunt) work(ctx context.Context, w explore.Worker, runs explore.Hunt) er
 func take(ctx context.Context, fetch func() (jetstream.MessageBatch, error)) jetstream.Msg {
 	messages, err := fetch()
 	if err != nil {
-		pause(ctx, 100*time.Millisecond) // the server may be down
+		pause(ctx, reconnectWait) // the server may be down
 		return nil
 	}
 	select {
 	case m := <-messages.Messages():
+		if m == nil && messages.Error() != nil {
+			pause(ctx, reconnectWait) // the server has refused, as it does while too many workers are waiting
+		}
 		return m
 	case <-ctx.Done():
 		go func() {
