@@ -3,8 +3,10 @@ package vet
 import (
 	"encoding/json"
 	"fmt"
+	"go/version"
 	"log"
 	"os"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -27,12 +29,27 @@ func CalledByGo(arguments []string) bool {
 // exits.
 func ServeGo() {
 	request := os.Args[len(os.Args)-1]
+	if request == "-V=full" { // which go vet asks once, before it checks any package
+		if err := checkGo(os.Getenv("GOVERSION"), runtime.Version()); err != nil {
+			fmt.Fprintln(os.Stderr, "seedbed:", err)
+			os.Exit(2)
+		}
+	}
 	if strings.HasSuffix(request, "vet.cfg") {
 		if err := applyNewerFields(request); err != nil {
 			log.Fatal(err)
 		}
 	}
 	unitchecker.Main(Analyzer)
+}
+
+// checkGo compares the version of the go command with the one that has built this program, whose type checker can't read
+// the standard library of a later release.
+func checkGo(used, own string) error {
+	if !version.IsValid(own) || version.Compare(version.Lang(used), version.Lang(own)) <= 0 {
+		return nil
+	}
+	return fmt.Errorf("this command was built with %s, and can't check code for %s: install it again with GOTOOLCHAIN=%[2]s", own, used)
 }
 
 // applyNewerFields does what the fields of a request ask for that our oldest version of package unitchecker does not know.
