@@ -82,8 +82,8 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 				lines = []string{"Inconclusive: two runs of this file differ, so the code is not deterministic.",
 					fmt.Sprintf("To find out why: %s doctor %s", self(), repro.Scenario)}
 			}
-			if replay.AboutFiles() != "" {
-				lines = append(lines, replay.AboutFiles())
+			if replay.AboutSoftware() != "" {
+				lines = append(lines, replay.AboutSoftware())
 			}
 			if replay.Result.Verdict == checkers.Violated && !outputs.explain {
 				lines = append(lines, fmt.Sprintf("Explain: %s replay %s --explain", self(), quote(args[0])))

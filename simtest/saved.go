@@ -142,8 +142,8 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 	if request.File == "" && p.setupFails(t, replay.Result) {
 		return true, ""
 	}
-	if replay.AboutFiles() != "" {
-		t.Logf("%s: %s", userPath(file), replay.AboutFiles())
+	if replay.AboutSoftware() != "" {
+		t.Logf("%s: %s", userPath(file), replay.AboutSoftware())
 	}
 	verdict = replay.Result.Verdict
 	run, err := p.recordReplay(t, replay)

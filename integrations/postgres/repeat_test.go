@@ -14,6 +14,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/simtest"
 )
@@ -64,6 +66,26 @@ func TestOneHashInAllProcesses(t *testing.T) {
 			if got[seed] != want[seed] {
 				t.Errorf("process %d has %s, want %s", order, got[seed], want[seed])
 			}
+		}
+	}
+}
+
+func TestReplaySaysIfPostgresDiffers(t *testing.T) {
+	scenario := scenarios.New("bank", bank{}.world())
+	repro := store.NewRepro(must(scenario.Run(t.Context(), scenarios.Config{Seed: 1})))
+	own := repro.Versions.Postgres
+	if !regexp.MustCompile(`^\d+\.\d+$`).MatchString(own) {
+		t.Fatalf("the repro has the version %q of PostgreSQL", own)
+	}
+	for saved, want := range map[string]string{
+		own:   "",
+		"":    "", // as in the files of earlier releases
+		"9.6": "The saved run had PostgreSQL 9.6, and this one has " + own + ".",
+	} {
+		repro.Versions.Postgres = saved
+		got := must(replayer.Exact(t.Context(), repro, scenario, false)).AboutSoftware()
+		if got != want {
+			t.Errorf("with %q in the file, the replay says %q, want %q", saved, got, want)
 		}
 	}
 }

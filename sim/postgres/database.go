@@ -12,7 +12,7 @@ import (
 
 // A Database is a PostgreSQL server in one run.
 type Database struct {
-	identity string // of the server, which is gone after the run
+	version, identity string // of the server, which is gone after the run
 
 	world   *sim.World
 	id      sim.NodeID
@@ -84,7 +84,7 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 		err = d.acquire(config)
 	}
 	if err == nil {
-		d.identity = d.server.Identity()
+		d.version, d.identity = d.server.Version(), d.server.Identity()
 	}
 	return err
 }
@@ -102,6 +102,9 @@ type friendDatabase struct{ *Database }
 
 // Transactions implements [friend.Database].
 func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
+
+// Version implements [friend.Database].
+func (d friendDatabase) Version() string { return d.version }
 
 // Identity implements [friend.Database].
 func (d friendDatabase) Identity() string { return d.identity }

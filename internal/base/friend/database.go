@@ -23,6 +23,8 @@ type Database interface {
 	// Snapshot returns a function that puts back the rows that are committed now, while the server is down. It is nil
 	// if they can't be read.
 	Snapshot() (restore func())
+	// Version returns that of PostgreSQL, such as "15.18".
+	Version() string
 	// Identity changes with the version of the server, its settings and its migrations.
 	Identity() string
 	// Dump ends all sessions, and returns what is committed as SQL.

@@ -33,6 +33,8 @@ type Replay struct {
 
 	OtherFiles []string // of native programs, that differ from those that the repro names
 
+	savedPostgres string // the version that the repro names, or ""
+
 	Stale   bool   // the run held, but that says nothing about the saved failure, so its verdict is unknown
 	Renewal string // how [Renew] came to a run that fails again; "" if Result is the run of the file
 	Nearby  int    // number of runs near that of the file that [Renew] has tried
@@ -137,6 +139,8 @@ func (r savedRun) compare(result *scenarios.Result) *Replay {
 		OtherFiles: now.OtherNativeFiles(r.Versions),
 		older:      r.Version < store.ReproVersion,
 		foreign:    foreign,
+
+		savedPostgres: r.Versions.Postgres,
 	}
 }
 
@@ -277,12 +281,17 @@ func (s searched) String() string {
 	return "its run holds, and there is no violation in " + strings.Join(others, " or in ")
 }
 
-// AboutFiles says which files of native programs differ from those of the saved run, or returns "".
-func (r *Replay) AboutFiles() string {
-	if len(r.OtherFiles) == 0 {
-		return ""
+// AboutSoftware says which files of native programs and which PostgreSQL differ from those of the saved run, or returns "".
+func (r *Replay) AboutSoftware() string {
+	var sentences []string
+	if len(r.OtherFiles) > 0 {
+		sentences = append(sentences, "These files are not the ones that the saved run had: "+strings.Join(r.OtherFiles, ", ")+".")
 	}
-	return "These files are not the ones that the saved run had: " + strings.Join(r.OtherFiles, ", ") + "."
+	postgres := store.VersionsOf(r.Result).Postgres
+	if r.savedPostgres != "" && postgres != "" && postgres != r.savedPostgres {
+		sentences = append(sentences, "The saved run had PostgreSQL "+r.savedPostgres+", and this one has "+postgres+".")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // lacksCgo reports whether the saved failure needs C code, which this program does not have.

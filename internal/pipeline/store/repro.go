@@ -52,6 +52,7 @@ type Versions struct {
 	Sources  string `json:"sources,omitempty"`  // a hash of the code of the run's test, if that was at hand
 
 	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
+	Postgres string        `json:"postgres,omitempty"` // of a run with a database, such as "15.18"
 }
 
 // NewRepro returns the repro of a run, and of its partner if it has one.
@@ -94,6 +95,12 @@ func VersionsOf(r *scenarios.Result) Versions {
 		v.Modules = strings.Join(modules, " ")
 		v.Platform = origin.Platform()
 		v.Programs = friend.Of(r.World).Children().Builds()
+	}
+	for _, id := range r.World.Servers() {
+		database := friend.Of(r.World).Database(int(id))
+		if database != nil {
+			v.Postgres = database.Version()
+		}
 	}
 	return v
 }
