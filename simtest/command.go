@@ -60,10 +60,13 @@ func quoteIfNeeded(text string) string {
 	return quote(text)
 }
 
-// ownFlags returns the flags that were given and are not those of go test. The world can depend on them.
+// ownFlags returns the flags that were given and are not those of go test. The world can depend on them. A variable of
+// rapid is repeated as its flag.
 func ownFlags(flags *flag.FlagSet) (text string) {
-	flags.Visit(func(f *flag.Flag) {
-		if !strings.HasPrefix(f.Name, "test.") {
+	given := make(map[string]bool)
+	flags.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	flags.VisitAll(func(f *flag.Flag) {
+		if given[f.Name] && !strings.HasPrefix(f.Name, "test.") || hasRapidVariable(f) {
 			text += " " + shell.Current().Flag(f.Name, f.Value.String())
 		}
 	})

@@ -52,6 +52,7 @@ func Rapid(t *testing.T, property func(rt *rapid.T, w *sim.World)) {
 	defer p.beginSummary()()
 	defer divertOutput(t)()
 	p.checkVariables(t)
+	p.checkRapid(t)
 	p.noteVariablesOfRun(t)
 	if t.Failed() {
 		t.Fatal("the property is not checked, since rapid needs a test that has not failed yet")

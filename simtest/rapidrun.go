@@ -34,6 +34,7 @@ func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	defer p.beginSummary()()
 	defer divertOutput(t)()
 	p.checkVariables(t)
+	p.checkRapid(t)
 	p.draw, p.settings.config.Mixed = draw, true
 	p.noteVariablesOfRun(t)
 	switch {

@@ -13,8 +13,8 @@ import (
 // A property and its world draw from one stream of rapid's numbers. With other faults the world makes other choices,
 // which would shift all later draws of the property. So the numbers of the property are recorded apart.
 //
-// Rapid has no API for that, and this file uses two of its unexported fields. If a version lacks them, a failure is
-// reported as rapid has left it.
+// Rapid has no API for that, and this file uses two of its unexported fields. [property.checkRapid] refuses a version
+// that lacks them.
 
 // A tape has the numbers that a property has drawn by itself, in a run that rapid repeats.
 type tape struct {
