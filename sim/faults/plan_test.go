@@ -383,3 +383,12 @@ func FuzzReadPlan(f *testing.F) {
 		}
 	})
 }
+
+func TestStoredReactionWithByTypeOpens(t *testing.T) {
+	const text = `[{"at":"0s","fault":"react","then":"loss","on":"all","share":"100%","rate":"5%","lately":"1s","lasts":"1s",
+		"nodes":[1],"byType":true}]`
+	plan, err := faults.ReadPlan(strings.NewReader(text))
+	if err != nil || len(plan) != 1 {
+		t.Errorf("got %v, %v", plan, err)
+	}
+}

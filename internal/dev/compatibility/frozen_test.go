@@ -207,6 +207,8 @@ func checkWhole(t *testing.T, where string, stored, written any) {
 	switch stored := stored.(type) {
 	case map[string]any:
 		if written, ok := written.(map[string]any); ok {
+			delete(stored, "searchVersion") // these two chose among earlier searches, so readers drop them
+			delete(stored, "byType")
 			for name, value := range stored {
 				checkWhole(t, path.Join(where, name), value, written[name])
 			}

@@ -4,18 +4,17 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 )
 
 // An input that the go command or rapid has saved is only a series of answers. It has neither a version nor the names of
-// the choices, so one more choice would give it another run.
+// the choices, so it may give another run in each release.
 
 // replayInputs runs what simtest.Fuzz and simtest.RapidRun have saved for worlds of nodes.
 func replayInputs(t *testing.T, dir string) { checkInputs(t, dir, buildTests(t, dir)) }
 
-// replayServiceInputs runs what simtest.Fuzz has saved for a service on a machine. The file go.txt has the version of Go.
+// replayServiceInputs runs what simtest.Fuzz has saved for a service on a machine.
 func replayServiceInputs(t *testing.T, dir string) {
 	if !hasPrograms {
 		return
@@ -24,11 +23,6 @@ func replayServiceInputs(t *testing.T, dir string) {
 	build := simtestCommand(t, dir, "-c", "-o", program, ".")
 	run(t, build, 0)
 
-	recorded := strings.TrimSpace(string(read(t, dir+"/go.txt")))
-	if recorded != runtime.Version() || runtime.GOARCH != "amd64" {
-		t.Logf("The inputs were saved with %s on amd64. Here their runs may differ, so the tests are only compiled.", recorded)
-		return
-	}
 	checkInputs(t, dir, program)
 }
 
@@ -38,7 +32,7 @@ func checkInputs(t *testing.T, dir, program string) {
 	released := make(map[string]string)
 	for line := range strings.Lines(string(read(t, dir+"/runs.txt"))) {
 		file, failure, _ := strings.Cut(line, " ")
-		released[file] = failure
+		released[file], _, _ = strings.Cut(failure, ", trace hash")
 	}
 	files, err := filepath.Glob(dir + "/testdata/*/*/*")
 	if err != nil || len(files) != len(released) {
@@ -48,22 +42,28 @@ func checkInputs(t *testing.T, dir, program string) {
 	for file, want := range released {
 		name := path.Base(file)
 		t.Run(name, func(t *testing.T) {
-			// A fuzz test has a subtest for each file. Rapid runs its file first, and searches if that does not fail.
-			ofRapid := path.Ext(name) == ".fail"
-			pattern := "^" + testOf(file) + "$"
-			if !ofRapid {
-				pattern += "/" + name
-			}
 			// With one core, the runs begin in the order of their seeds.
-			test := exec.CommandContext(t.Context(), program, "-test.cpu=1", "-test.run="+pattern)
+			test := exec.CommandContext(t.Context(), program, "-test.v", "-test.cpu=1", "-test.run=^"+testOf(file)+"$")
 			test.Dir = t.TempDir()
 			test.Env = append(test.Environ(), "FIRST_FAILURE=1", "SEEDBED_INTERNAL_NO_SHRINKING=1")
 			write(t, filepath.Join(test.Dir, file), string(read(t, dir+"/"+file)))
 
+			if strings.HasPrefix(file, "testdata/fuzz/") { // nothing searches near an input, so it only has to run
+				test.Args[len(test.Args)-1] += "/" + name
+				out, _ := test.Output()
+				ran := strings.Contains(string(out), "--- PASS: "+testOf(file)+"/"+name) || strings.Contains(string(out), want)
+				if !ran {
+					t.Errorf("the input neither holds nor has its violation:\n%s", out)
+				}
+				return
+			}
+			if path.Ext(name) != ".fail" { // rapid runs its file first, and searches if that does not fail
+				test.Args[len(test.Args)-1] += "/" + name
+			}
 			out, _ := run(t, test, 1)
 			contains(t, out, want)
-			if ofRapid {
-				contains(t, out, "[rapid] failed after 0 tests")
+			if strings.Contains(out, "no longer valid") || strings.Contains(out, "ignoring fail file") {
+				t.Errorf("rapid can't use the file:\n%s", out)
 			}
 		})
 	}

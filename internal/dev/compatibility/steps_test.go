@@ -26,7 +26,7 @@ func openAndReplayList(t *testing.T, file string) {
 	if repro.Listed == nil || err != nil { // the list of a user's test needs the code of that test
 		return
 	}
-	replay, err := replayer.Exact(t.Context(), withOnlyItsList(*repro), scenario, false)
+	replay, err := replayer.Renew(t.Context(), withOnlyItsList(*repro), replayer.Options{Scenario: scenario})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,8 +86,8 @@ func replayProtocol(t *testing.T, dir string) {
 	}
 }
 
-// replayZeroDraws runs failures that exist only because shrinking has made all random numbers 0. They must not fail the
-// code beside them once its real bug is fixed.
+// replayZeroDraws runs failures that exist only because shrinking has made all random numbers 0. Once the real bug of
+// the code beside them is fixed, they must not call that code wrong.
 func replayZeroDraws(t *testing.T, dir string) {
 	module := moduleWithTests(t, dir)
 	for _, file := range savedFailures(t, dir) {
@@ -97,7 +97,7 @@ func replayZeroDraws(t *testing.T, dir string) {
 		test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-run=^"+testOf(file)+"$/"+name)
 		test.Dir = module
 		test.Env = append(test.Environ(), "FIXED=1")
-		out, _ := run(t, test, 0)
-		contains(t, out, name+" passes: ", "random numbers")
+		out, _ := run(t, test, 1)
+		contains(t, out, name+" can no longer be run: ", "random numbers")
 	}
 }

@@ -83,6 +83,9 @@ func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, 
 	if len(missed) > 0 && (replay.SameTrace || r.drawsItsPlan(ctx, scenario)) { // then the saved run missed some too
 		missed = nil
 	}
+	if r.looksUnshrunk() { // likewise, but a name in its plan may be gone
+		missed = slices.DeleteFunc(missed, lacksNames)
+	}
 	if why := r.whyStale(replay, missed, config.Decisions.Decisions()); why != "" {
 		friend.Of(result).SetUnknown(reason.New(reason.Stale, why))
 		replay.Stale, replay.SameViolation = true, false
@@ -165,6 +168,18 @@ func (r savedRun) drawsItsPlan(ctx context.Context, s *scenarios.Scenario) bool 
 	config.Plan = nil
 	drawn, err := executor.Run(ctx, s, config)
 	return err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan))
+}
+
+// looksUnshrunk reports whether the run is as a search has found it, although its seed may give another plan today.
+func (r savedRun) looksUnshrunk() bool {
+	const mostAfterShrinking = 12 // faults
+	seeded := !r.Choices.Benign && len(r.Overrides) == 0
+	return seeded && (len(r.Plan) > mostAfterShrinking || slices.ContainsFunc(r.Plan, runspec.IsReaction))
+}
+
+// lacksNames reports whether a fault names nothing in the code, such as a point or a type of message.
+func lacksNames(e faults.Entry) bool {
+	return len(namesIn(scenarios.Config{Plan: faults.Plan{e}})) == 0
 }
 
 // whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed

@@ -222,7 +222,6 @@ func (s *search) coversFile() bool {
 		}
 	}
 	return !slices.ContainsFunc(s.replay.Result.NotInjected(), func(e faults.Entry) bool {
-		names := namesIn(scenarios.Config{Plan: faults.Plan{e}})
-		return len(names) == 0 && !s.survey.injected[faults.KindOf(e.Fault)]
+		return lacksNames(e) && !s.survey.injected[faults.KindOf(e.Fault)]
 	})
 }
