@@ -3,6 +3,7 @@
 package outside
 
 import (
+	"crypto/rand"
 	"path/filepath"
 	"testing"
 )
@@ -29,18 +30,19 @@ func drawingModule(t *testing.T) string {
 	write(t, filepath.Join(dir, "drawing_test.go"), drawingTest)
 	run(t, dir, `go mod init example.test/drawing
 		go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy
-		find . -exec touch -d '1 hour ago' {} + # go test keeps no result that depends on a new file
 		go test -vet=off .`, 0)
 	return dir
 }
 
 func TestNoCachedResultAnswersForAVariableOfRapid(t *testing.T) {
 	dir := drawingModule(t)
-	const test, cached = " go test -vet=off .", `\(cached\)`
+	const cached = `\(cached\)`
+	test := " go test -vet=off -skip " + rand.Text() + " ." // so that the cache has no result from an earlier day
 	for _, setting := range []string{
 		"CHECKS=200", "STEPS=5", "FAILFILE=none.fail", "NOFAILFILE=true", "SEED=7",
 		"LOG=true", "V=true", "DEBUG=true", "DEBUGVIS=true", "SHRINKTIME=1s",
 	} {
+		run(t, dir, test, 0) // the cache knows only the inputs of the last run
 		run(t, dir, test, 0, cached)
 		run(t, dir, "RAPID_"+setting+test, 0, "!"+cached)
 	}
