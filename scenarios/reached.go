@@ -43,7 +43,11 @@ func (r *run) undrawnFaults(usesDisks bool) (kinds []string) {
 		evidence.AnyServer: true, evidence.Cluster: len(r.servers) > 1, evidence.Disks: usesDisks,
 		evidence.Machines: shape.Machines, evidence.Databases: len(shape.Databases) > 0,
 	}
-	drawn := profile.Allowance(shape).Kinds()
+	allowed := profile.Allowance(shape)
+	drawn := allowed.Kinds()
+	if mayLoseConnections(&r.setup, shape, allowed) {
+		drawn = append(drawn, "blackhole")
+	}
 	for _, fault := range evidence.RealFaults {
 		if has[fault.Target] && !slices.Contains(drawn, fault.Kind) {
 			kinds = append(kinds, fault.Kind)

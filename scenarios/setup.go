@@ -45,7 +45,7 @@ type Setup struct {
 
 	Faults  string        // the profile that draws faults; default "mix", or "swarm" without [Config.Mixed]
 	Without []string      // kinds of fault whose effects it avoids, such as "crash": see [faults.Shape]
-	With    []string      // kinds that it draws only on request, such as "blackhole": see [faults.Shape]
+	With    []string      // kinds that it draws only on request, such as "newaddress": see [faults.Shape]
 	Span    time.Duration // length of the fault phase; default 5 s, which outages and slow background work extend in some runs
 	Bound   time.Duration // how long after it clients may wait for an answer; default 30 s
 	Core    int           // how many servers, at least, are healed at its end; default a majority

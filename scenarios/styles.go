@@ -31,6 +31,7 @@ var setupStyles = [32]func(*planner) faults.Plan{
 	5: (*planner).tornWrites,
 	6: (*planner).failingReads,
 	7: (*planner).interruptedSaves, 8: (*planner).interruptedSaves, 9: (*planner).interruptedSaves,
+	23: (*planner).deadConnections, 24: (*planner).deadConnections,
 }
 
 // serviceStyles has the styles for further answers, which only services get.
@@ -73,6 +74,27 @@ func (p *planner) draws(kind string) bool { return slices.Contains(p.kinds, kind
 func (p *planner) during(from, to time.Duration) time.Duration {
 	percent := p.shape.Span / 100
 	return p.Between(from*percent, to*percent).Truncate(time.Millisecond)
+}
+
+// mayLoseConnections reports whether connections between servers may die without a reset. Correct code takes minutes to
+// notice that, and only the default bound grows by those: see [run.detection].
+func mayLoseConnections(setup *Setup, shape faults.Shape, allowed faults.Allowance) bool {
+	hasConnections := shape.Machines && shape.Nodes > 1
+	return hasConnections && setup.Faults == "mix" && setup.Bound == defaultBound && !allowed.Excludes("blackhole")
+}
+
+// deadConnections lets a few connections die for good. There is no other fault, since a restart would cure a server that
+// is stuck on one.
+func (p *planner) deadConnections() (plan faults.Plan) {
+	if !mayLoseConnections(p.setup, p.shape, p.allowed) {
+		return nil
+	}
+	for range 1 + p.N(3) {
+		node := sim.NodeID(1 + p.N(uint64(p.shape.Nodes)))
+		dead := faults.Blackhole{Node: node, When: drawOne(p, "sends", "receives"), Times: 1 + int(p.N(4))}
+		plan = append(plan, faults.Entry{At: p.during(0, 80), Fault: dead})
+	}
+	return plan
 }
 
 // serversWithDisks returns the servers whose use of their disks is under test.

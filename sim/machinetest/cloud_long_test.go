@@ -112,6 +112,26 @@ func TestCloudFindsAndExplains(t *testing.T) {
 	}
 }
 
+func TestDefaultSearchKillsConnectionsUnlessTheBoundIsStated(t *testing.T) {
+	const deadConnectionsStyle = 23
+	for bound, want := range map[time.Duration]bool{0: true, 20 * time.Second: false} {
+		lacksPings := frontOf(true, withTimeout("https://backend"))
+		inCloud := lacksPings.Build
+		lacksPings.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+			inCloud(w, values, mistake)
+			return scenarios.Setup{Bound: bound}
+		}
+		found := false
+		for seed := range uint64(5) {
+			r := mustRun(t, lacksPings, inStyle(deadConnectionsStyle, seed))
+			found = found || hasKind(r.Plan, "blackhole") && r.Verdict == checkers.Violated
+		}
+		if found != want {
+			t.Errorf("with the bound %v, a dead connection fails the service: %v", bound, found)
+		}
+	}
+}
+
 // holdsInCloud also checks that the faults have had an effect.
 func holdsInCloud(t *testing.T, s *scenarios.Scenario) {
 	t.Helper()

@@ -55,7 +55,7 @@ func (a anyInput) draw(config scenarios.Config) scenarios.Config {
 }
 
 // withoutRequests has a substitute for each profile that draws kinds of fault as if Setup.With had them, such as write
-// errors for nodes. Only a test can say that its system survives those. The substitutes draw them if it does. Without a
+// errors although the test excludes full disks. The substitutes keep to what the test has said. Without a
 // database, the profile of that name stands for "connection".
 var withoutRequests = map[string]string{"recovery": "disk", "connection": "network", "database": "chaos"}
 
