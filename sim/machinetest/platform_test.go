@@ -29,8 +29,8 @@ func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
 	}
 	repro := store.NewRepro(mustRun(t, server(false), scenarios.Config{Plan: faults.Plan{}}))
 	saved := repro.Versions
-	if saved.Platform != origin.Platform() || saved.Sources == "" || repro.Version != 6 {
-		t.Fatalf("got version %d and %+v, want version 6 with the platform and the sources", repro.Version, saved)
+	if saved.Platform != origin.Platform() || saved.Sources == "" || repro.Version != store.ReproVersion {
+		t.Fatalf("got version %d and %+v, want the latest version with the platform and the sources", repro.Version, saved)
 	}
 	for _, c := range []struct {
 		platform, sources string
