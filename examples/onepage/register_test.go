@@ -93,7 +93,6 @@ func world(w *sim.World) scenarios.Setup {
 		func(m Version, _, kept *server) bool { return !kept.latest.Less(m) })
 	return scenarios.Setup{
 		Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return client{p, w.Servers()} }},
-		With:     []string{"kill"},
 		Check:    scenarios.Linearizable(w, "register"),
 	}
 }

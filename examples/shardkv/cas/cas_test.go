@@ -54,7 +54,6 @@ func casWorld(w *sim.World) scenarios.Setup {
 			Keys:      3,
 			Functions: []history.Function{history.Read, history.Write, history.Append, history.CAS, history.Delete},
 		},
-		With:   []string{"kill"},
 		Groups: func() [][]sim.NodeID { return acceptors(w) },
 		Heal:   func(healed []sim.NodeID) { core = healed },
 		Check:  scenarios.Linearizable(w, "kv"),

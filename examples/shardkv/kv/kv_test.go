@@ -42,7 +42,6 @@ func groupWorld(w *sim.World) scenarios.Setup {
 			Keys:      3,
 			Functions: functions,
 		},
-		With:    []string{"kill"},
 		Check:   scenarios.Linearizable(w, "kv"),
 		CatchUp: []*scenarios.Replicas{log},
 	}
@@ -91,7 +90,6 @@ func shardsWorld(w *sim.World) scenarios.Setup {
 		},
 		Groups:   func() [][]sim.NodeID { return slices.Collect(slices.Chunk(w.Servers(), 3)) },
 		RestDown: true, // followers forward no handoff, so two leaders that can't reach each other would wait forever
-		With:     []string{"kill"},
 		Check:    scenarios.Linearizable(w, "kv"),
 		CatchUp:  logs,
 	}

@@ -16,7 +16,7 @@ import (
 	"seedbed.example/internal/base/variables"
 )
 
-// An Origin is where a run was made. Files of the releases up to 012e048a have the zero value.
+// An Origin is where a run was made. Older files have the zero value.
 type Origin struct {
 	Platform string // see [Platform]
 	Sources  string // see [Sources]
@@ -53,8 +53,7 @@ func PlatformFor(architecture string) string {
 	return platform
 }
 
-// Foreign reports whether the run was made on another platform. A file without one counts as from linux/amd64: there
-// the runs of the releases up to 012e048a have stayed the same, and on arm64 they have not.
+// Foreign reports whether the run was made on another platform. A file without one counts as from linux/amd64.
 func (o Origin) Foreign(here string) bool { return cmp.Or(o.Platform, "linux/amd64") != here }
 
 // NotRepeated explains a foreign failure that passes although the code has not changed.
@@ -67,13 +66,9 @@ func (o Origin) Unconfirmed(here string) string {
 	return fmt.Sprintf("not reproduced on %s, which shows a fix only if it failed here before. %s", here, o.advice())
 }
 
-// IfFromAMD64 qualifies the word "fixed" for a file that names no platform.
-const IfFromAMD64 = "The file names no platform, so this assumes that it was saved on linux/amd64"
-
 func (o Origin) advice() string {
 	if o.Platform == "" {
-		return "The file names no platform: replay it where it was saved, and if that was arm64, with " +
-			variables.LikeAMD64 + "=0"
+		return "The file names no platform: replay it where it was saved"
 	}
 	return fmt.Sprintf("It was saved on %s: replay it there", o.Platform)
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
 )
@@ -64,8 +63,6 @@ func (p *packageTest) judgeSaved(ctx context.Context, searched bool) error {
 func (p *packageTest) noteFixed(o schedules.Outcome) {
 	path, saved := p.session.relative(o.Path), schedules.OriginOf(o.Path)
 	switch {
-	case !saved.Foreign(p.saved.Platform) && saved.Platform == "":
-		p.note(Holds, "%s: fixed: its choices were made, and %s passes. %s.", path, o.Test, origin.IfFromAMD64)
 	case !saved.Foreign(p.saved.Platform):
 		p.note(Holds, "%s: fixed: its choices were made, and %s passes.", path, o.Test)
 	case saved.Sources != "" && saved.Sources == p.sources():
