@@ -109,18 +109,20 @@ func (p *planner) failingReads() faults.Plan {
 	return plan
 }
 
-// withLongValues pads what clients write in half of the plans that tear the writes of nodes, or cut them short. Short
-// records may never cross the end of a sector or block.
+// withLongValues pads what clients write in the plans that cut the writes of nodes short, and in half of those that tear them.
+// Short records may never cross the end of a block or a sector.
 func (r *run) withLongValues(plan faults.Plan) faults.Plan {
-	splitsWrites := func(e faults.Entry) bool {
-		react, ok := e.Fault.(faults.React)
-		return ok && (react.Then == "tear" || react.Then == "shortwrite")
+	has := func(reaction string) bool {
+		return slices.ContainsFunc(plan, func(e faults.Entry) bool {
+			react, ok := e.Fault.(faults.React)
+			return ok && react.Then == reaction
+		})
 	}
-	if !slices.ContainsFunc(plan, splitsWrites) {
+	if !has("tear") && !has("shortwrite") {
 		return plan
 	}
 	p := planner{Stream: choice.NewStream(r.source, "plan", "long values"), setup: &r.setup, allowed: r.allowance()}
-	if p.N(2) == 0 {
+	if p.N(2) == 0 && !has("shortwrite") {
 		return plan
 	}
 	return append(p.longValues(), plan...)

@@ -99,7 +99,7 @@ func (d *draw) withDiskErrors(rules []React) []React {
 	if d.N(4) < 3 {
 		return rules
 	}
-	f := d.reactToAll(among(d, "unsync", "unsync", "unsync", "shortwrite", "failwrite", "readerror"), "all")
+	f := d.reactToAll(among(d, "unsync", "unsync", "unsync", "shortwrite", "shortwrite", "failwrite", "readerror"), "all")
 	f.Disks = true
 	if f.Then != "shortwrite" { // which only few writes can be
 		f.Rate >>= d.N(4)

@@ -42,7 +42,7 @@ func (o *occasion) tear(p *friend.Pass) {
 // cutShort leaves a disk no room for the part of a write that needs a new block.
 func (o *occasion) cutShort(p *friend.Pass) {
 	if p.CrossesBlock {
-		o.harm(p, Place{Then: "disklimit", Lasts: Duration(time.Millisecond)}, o.someWrites())
+		o.harm(p, Place{Then: "disklimit", Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
 	}
 }
 
@@ -65,7 +65,7 @@ func (o *occasion) harm(p *friend.Pass, with Place, writes int) {
 		return
 	}
 	all := o.MaxDown == 0 && o.dice.roll(2) == 1
-	o.harmed = append(o.harmed, harmedLog{f.Node, writes, all})
+	o.harmed = append(o.harmed, harmedLog{node: f.Node, writes: writes, all: all})
 	o.follow = o.rule.crashWhenDue
 }
 
@@ -92,7 +92,7 @@ func (r *rule) crashWhenDue(s *source, p *friend.Pass) {
 		}
 		// By then the write has been synced and acknowledged.
 		r.strikeAt(Entry{soon(p.Now + roundTrips), time.Millisecond, Crash{victims}})
-	case s.Operation == "sync" && log.writes == 0:
+	case s.Operation == "sync" && log.writes == 0 && p.Cause != "start": // during the start nobody relies on the change
 		f := s.Place
 		f.Then, f.Lasts = "crash", Duration(time.Millisecond)
 		r.strikeHere(f, p)
