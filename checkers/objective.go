@@ -14,8 +14,8 @@ type Objective struct {
 	Within   time.Duration // a good operation is answered in this time
 	From, To time.Duration // of operations called in this time; To 0 is the end of the history
 
-	// Allowed is how many operations may be bad, however few there are; default 1. A short burst makes a few
-	// of them late, which is a large share if the load is small.
+	// Allowed is how many operations may be bad, however few there are; default 1, or none if PerMille is 1,000.
+	// A short burst makes a few of them late, which is a large share if the load is small.
 	Allowed int
 }
 
@@ -26,6 +26,14 @@ func (o Objective) Good(op *history.Operation) bool {
 
 func (o Objective) covers(call time.Duration) bool {
 	return call >= o.From && (o.To == 0 || call < o.To)
+}
+
+// mayBeBad returns how many of some operations may be bad.
+func (o Objective) mayBeBad(all int) int {
+	if o.PerMille >= 1000 {
+		return max(o.Allowed, 0)
+	}
+	return max(o.Allowed, 1, all*(1000-o.PerMille)/1000)
 }
 
 // Objectives finds the objectives that were not met. A time without operations meets every objective: clients that hang call none.
@@ -42,7 +50,7 @@ func Objectives(h *history.History, objectives ...Objective) (found []Violation)
 				}
 			}
 		}
-		if tooMany := all - good - max(o.Allowed, 1, all*(1000-o.PerMille)/1000); tooMany > 0 {
+		if tooMany := all - good - o.mayBeBad(all); tooMany > 0 {
 			found = append(found, Violation{Checker: "objectives", Excess: tooMany * 1000 / all, Message: fmt.Sprintf(
 				"%d of %d operations were answered within %v, %s; want %s", good, all, o.Within, percent(good*1000/all), percent(o.PerMille))})
 		}

@@ -32,6 +32,8 @@ func TestObjectives(t *testing.T) {
 		{checkers.Objective{PerMille: 950, Within: 100 * time.Millisecond, To: 100 * time.Second}, "85 of 100 operations were answered within 100ms, 85%; want 95%"},
 		{checkers.Objective{PerMille: 950, Within: 100 * time.Millisecond, From: 10 * time.Second, To: 50 * time.Second}, ""},
 		{checkers.Objective{PerMille: 999, Within: time.Second, From: 150 * time.Second}, ""}, // one may be bad
+		{checkers.Objective{PerMille: 1000, Within: time.Second, From: 150 * time.Second}, "0 of 1 operations were answered within 1s, 0%; want 100%"},
+		{checkers.Objective{PerMille: 1000, Within: time.Second, From: 150 * time.Second, Allowed: 1}, ""},
 		{checkers.Objective{PerMille: 999, Within: time.Second, From: 300 * time.Second}, ""},
 	} {
 		got := ""
