@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -19,26 +18,16 @@ import (
 
 // This file finds the saved failures that no test reads, since their test or subtest was renamed.
 
-var orphansChecked, orphansNoted sync.Once
+var orphansChecked sync.Once
 
 // checkOrphans fails the first test that calls it if repro files belong to a test that the package no longer has.
-// [RapidRun] only gives a note, as it does for each file that it can't run.
 func (p *property) checkOrphans(t testing.TB) {
 	t.Helper()
-	once := &orphansChecked
-	if p.draw != nil {
-		once = &orphansNoted
-	}
 	var dirs []string
-	once.Do(func() { dirs = orphans(p.test) })
+	orphansChecked.Do(func() { dirs = orphans(p.test) })
 	for _, dir := range dirs {
-		text := fmt.Sprintf("the saved failures in %s are unknown: the package has no test %s. "+
+		t.Errorf("the saved failures in %s are unknown: the package has no test %s. "+
 			"If it was renamed, rename the directory too; otherwise remove it", userPath(dir), filepath.Base(dir))
-		if p.draw != nil {
-			p.note(t, text)
-		} else {
-			t.Error(text)
-		}
 	}
 }
 
@@ -86,10 +75,8 @@ func isRepro(path string) bool {
 // whether the test has looked for its own.
 var watchedTests sync.Map // from its address to an *atomic.Bool
 
-// watchSubtests has t and each test around it name, at its end, the saved failures below its directory that belong to no
+// watchSubtests has t and each test around it fail, at its end, if saved failures below its directory belong to no
 // subtest. The source does not tell the names of subtests, so they are known only then.
-//
-// That is a note and no failure, since the rows of a table may depend on the platform or on a flag.
 func watchSubtests(t *testing.T) {
 	if testing.Short() || executor.Served() != "" { // tables often have fewer rows with -short
 		return
@@ -110,13 +97,13 @@ func watchSubtests(t *testing.T) {
 		}
 		around.Cleanup(func() {
 			watchedTests.Delete(key)
-			noteUnread(t, around, readsOwn.Load())
+			checkUnread(t, around, readsOwn.Load())
 		})
 	}
 }
 
-// noteUnread names the directories of a test that nothing reads. The test has ended, and is t or encloses it.
-func noteUnread(t *testing.T, test testing.TB, readsOwn bool) {
+// checkUnread fails a test for each of its directories that nothing reads. The test has ended, and is t or encloses it.
+func checkUnread(t *testing.T, test testing.TB, readsOwn bool) {
 	if test.Failed() || test.Skipped() { // it may not have come to all its subtests
 		return
 	}
@@ -125,8 +112,9 @@ func noteUnread(t *testing.T, test testing.TB, readsOwn bool) {
 		return
 	}
 	for _, dir := range unreadDirs(test.Name(), subtests, readsOwn) {
-		announce(test, fmt.Sprintf("not tested: the saved failures in %s, which no test reads. If a subtest was renamed, "+
-			"move them to the directory of its new name; otherwise remove them", userPath(dir)))
+		test.Errorf("the saved failures in %s are unknown: no test reads them. If their subtest was renamed, move them to the "+
+			"directory of its new name. If it does not always run, start it anyway and call t.Skip in it. Otherwise remove them",
+			userPath(dir))
 	}
 }
 
