@@ -156,6 +156,7 @@ func (r friendResult) Terms() terms {
 		return terms{}
 	}
 	t := terms{Shape: run.shape(), Profile: run.setup.Faults}
+	t.Shape.Span -= run.origin // from which the times of a plan count
 	if run.plannedRest() > 0 { // see drawRest
 		t.Answers = append(t.Answers, choice.Override{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1})
 	}

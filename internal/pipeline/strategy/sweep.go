@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
+	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
@@ -47,6 +50,7 @@ type sweep struct {
 	passes int
 
 	first  *executor.Outcome // nil until the first run has ended
+	survey uint64            // 1 if a run before that has only shown which actions there are
 	places [][]faults.Plan   // the plans for each place of that run
 	chosen bool              // all runs are
 	Coverage
@@ -87,9 +91,16 @@ func (s *sweep) Generation() iter.Seq[scenarios.Config] {
 
 func (s *sweep) Learn(o *executor.Outcome) {
 	if s.first == nil {
+		actions := s.actions(o)
+		if len(actions) > 0 && o.Verdict == checkers.Holds { // begin again, with them
+			s.base.Plan = slices.Concat(s.base.Plan, actions)
+			s.base.Plan.Sort()
+			s.survey, s.Runs = 1, 2
+			return
+		}
 		s.first = o
 		s.places = slices.Concat(o.Places, s.alternatives())
-		s.Places, s.Runs = len(s.places), uint64(1+len(slices.Concat(s.places...)))
+		s.Places, s.Runs = len(s.places), s.survey+uint64(1+len(slices.Concat(s.places...)))
 		return
 	}
 	if o.Unreached && o.Verdict != checkers.Violated {
@@ -107,6 +118,37 @@ func (s *sweep) Learn(o *executor.Outcome) {
 		}
 		s.place, s.plan, s.incomplete = s.place+1, 0, false
 	}
+}
+
+// actions returns entries for those of Setup.Actions that the profile allows, and that the plan lacks. Each comes twice: early,
+// so that clients go on after it, and at the end, so that they overwrite nothing that it has lost.
+func (s *sweep) actions(o *executor.Outcome) (plan faults.Plan) {
+	if o.Terms == nil {
+		return nil
+	}
+	allowed, names, span := o.Terms.Allowance(), o.Terms.Shape.Actions, o.Terms.Shape.Span
+	for i, name := range names {
+		action := faults.Action{Name: name}
+		planned := slices.ContainsFunc(s.base.Plan, func(e faults.Entry) bool { return e.Fault == action })
+		if planned || !allowed.Allows(action) {
+			continue
+		}
+		offset := span / time.Duration(len(names)) * time.Duration(i)
+		plan = append(plan,
+			faults.Entry{At: span/4 + offset/4, Fault: action},
+			faults.Entry{At: span - span/20 + offset/20, Fault: action})
+	}
+	return plan
+}
+
+// skippedActions returns the quoted names of those that the first run has not completed.
+func (s *sweep) skippedActions() (names []string) {
+	for _, request := range s.first.Tally.Evidence.Unused() {
+		if request.Field == evidence.SetupActions {
+			names = append(names, request.Name)
+		}
+	}
+	return names
 }
 
 // alternatives returns a place for each of Setup.Alternatives that the profile allows. In its only run, the code takes
@@ -146,12 +188,17 @@ func CoverageOf(search Search) *Coverage {
 
 func (s *sweep) conclude(bool) (c Conclusion) {
 	switch {
+	case s.first == nil:
+		c.Doubt = reason.New(reason.Incomplete, "the sweep was ended before it had carried out the actions")
 	case s.first.Verdict != checkers.Holds:
 		c.Doubt = reason.New(reason.Untested, "the run without faults does not hold, so no place was tried")
 	case s.Places == 0:
 		c.Doubt = reason.New(reason.Untested,
 			"the sweep found no place to try: no server used its disk or the network in the fault phase, "+
 				"or the profile and Setup.Without leave no fault for that")
+	case len(s.skippedActions()) > 0:
+		c.Doubt = reason.Newf(reason.Untested, "the sweep has not carried out the action %s. See whether the profile and "+
+			"Setup.Without allow actions, or make Setup.Span long enough for all of them", strings.Join(s.skippedActions(), " or "))
 	case len(s.missed) > 0:
 		c.Doubt = reason.Newf(reason.NotRepeatable,
 			"%s did not come to the place of the fault, so the runs depend on something outside of "+

@@ -89,7 +89,7 @@ func TestUndeclaredAlternativeThatIsNeverTrueIsNotTested(t *testing.T) {
 	}
 }
 
-func TestLongSweepWithActionsHoldsAndNamesThem(t *testing.T) {
+func TestLongSweepWithActionsHoldsAndCarriesThemOut(t *testing.T) {
 	nodes := greeters(scenarios.Setup{})
 	s := scenarios.New("chatter", func(w *sim.World) scenarios.Setup {
 		nodes.Build(w, nil, "")
@@ -99,8 +99,8 @@ func TestLongSweepWithActionsHoldsAndNamesThem(t *testing.T) {
 		return scenarios.Setup{Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
 	})
 	report, notTested := mustHold(t, explore.Hunt{Scenario: s, Strategy: "sweep", Depth: 100})
-	if report.Runs < 100 || !strings.Contains(notTested, `Setup.Actions "backup", which`) {
-		t.Errorf("after %d runs, not tested: %s", report.Runs, notTested)
+	if report.Runs < 100 || report.Injected["action"] < 100 || strings.Contains(notTested, "Setup.Actions") {
+		t.Errorf("after %d runs with the faults %v, not tested: %s", report.Runs, report.Injected, notTested)
 	}
 }
 
