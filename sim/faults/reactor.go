@@ -13,6 +13,7 @@ import (
 // A reactor watches a run for all its [React] faults, and finds the occasions on which they strike.
 type reactor struct {
 	in      *Injector
+	ofDisks bool          // a React of the plan has Disks
 	began   time.Duration // from when passes are counted
 	unwatch func()        // nil while it does not watch
 	rules   []*rule
@@ -75,7 +76,13 @@ const mostSources = 256
 
 func newReactor(in *Injector) *reactor {
 	now := in.world.Now()
-	return &reactor{in: in, lastStrike: now, byCause: make(map[causeKey]*int), sources: make([][]*source, len(in.nodes)+1)}
+	ofDisks := slices.ContainsFunc(in.plan, func(e Entry) bool {
+		react, ok := e.Fault.(React)
+		return ok && react.Disks
+	})
+	return &reactor{
+		in: in, ofDisks: ofDisks, lastStrike: now, byCause: make(map[causeKey]*int), sources: make([][]*source, len(in.nodes)+1),
+	}
 }
 
 func (r *reactor) add(added *rule) {
@@ -100,6 +107,9 @@ func (r *reactor) remove(ended *rule) {
 
 // observe is called before each operation of a server. It allocates only for what is new, and for strikes.
 func (r *reactor) observe(p *friend.Pass) {
+	if p.Name == "" && !r.ofDisks { // somebody else watches the disks, which must not change what counts as rare
+		return
+	}
 	s := r.sourceOf(p)
 	if s == nil {
 		return
