@@ -32,7 +32,7 @@ func (v *Violation) SameKind(want *Violation) bool {
 	return v.Checker == want.Checker && (want.Kind == "" || v.Kind == want.Kind)
 }
 
-// Guarded reports whether only guarded runs detect the violation: see
+// Guarded reports whether the violation is that of a changed message, whose culprit only a guarded run names: see
 // [sim.Options.Guard].
 func (v *Violation) Guarded() bool { return v.Checker == "aliasing" }
 
@@ -87,6 +87,6 @@ func All() []Checker {
 		{"panic", "no node, process or check panics"},
 		{"recovered panic", "no handler of an HTTP or gRPC server panics on a machine, even if the server recovers"},
 		{"event limit", "a run ends before it reaches the limit of events"},
-		{"aliasing", "no message changes after it was sent; detected in guarded runs"},
+		{"aliasing", "no message changes after it was sent"},
 	}
 }

@@ -36,7 +36,8 @@ type second struct {
 
 // prepareDisks is called for each rule that needs second nodes.
 func (c *checker) prepareDisks() {
-	if c.engine.WantSecondNodes() && c.salt == 0 {
+	c.engine.WantSecondNodes()
+	if c.salt == 0 {
 		c.salt = choice.Seed(1 + choice.NewStream(c.world.Choices(), "invariants", "samples").N(1<<32))
 	}
 }

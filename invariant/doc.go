@@ -23,9 +23,10 @@
 // # After a power failure
 //
 // [Durable] and [Majority] ask what a server would know if its power failed now. To find out, they start a second node on a
-// copy of its disk, without all that is not synced. What that node sends, logs and asserts goes nowhere. It comes from a
-// second call of the function that builds the world, so it has hooks and variables of its own. Only variables outside that
-// function are shared, as they are among all runs. Of its timers, only those fire that it needs to open a file.
+// copy of its disk, without all that is not synced. What that node sends, logs and asserts goes nowhere. It comes from an
+// earlier call of the function that builds the world, so it has hooks and variables of its own. Of its timers, only those fire
+// that it needs to open a file. It does share variables outside that function, so any other violation counts only if it
+// also occurs without second nodes, and some seeds start none.
 //
 // Unless the Setup rules out the fault "bitrot", they also flip one bit of the copy. The node must then halt, or keep its
 // word.

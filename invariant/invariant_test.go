@@ -265,3 +265,43 @@ func TestKeyThatIsSaidOnlyOnceHoldsWithANote(t *testing.T) {
 		t.Errorf("got %v, with the notes %q", verdict, notes)
 	}
 }
+
+func TestVariablesOutsideTheWorldBelongToTheOneThatRuns(t *testing.T) {
+	var latest *sim.World
+	s := toy(bug{}, func(w *sim.World, g *invariant.Group[*server]) {
+		durable(w, g)
+		latest = w
+		w.At(time.Second, func() { latest.Always("the test is heard", false) })
+	})
+	found := run(t, s, noFaults).Violations
+	if len(found) == 0 || found[0].Kind != "the test is heard" {
+		t.Errorf("got %v, want the assertion of the test", found)
+	}
+}
+
+// sharingVariable returns a toy whose second nodes set a variable of the test. It asserts that the variable has a value.
+func sharingVariable(want bool) *scenarios.Scenario {
+	var world *sim.World
+	isSet := false
+	onStart := func(s *server) { isSet = isSet || world.Node(s.env.ID()) != sim.Node(s) }
+	return toy(bug{onStart: onStart}, func(w *sim.World, g *invariant.Group[*server]) {
+		durable(w, g)
+		world, isSet = w, false
+		w.At(4*time.Second, func() { w.Always("the variable is right", isSet == want) })
+	})
+}
+
+func TestSecondNodesCauseNoViolation(t *testing.T) {
+	mustHold(t, run(t, sharingVariable(false), noFaults))
+}
+
+func TestSecondNodesDontHideAViolationFromASearch(t *testing.T) {
+	s := sharingVariable(true)
+	for seed := range uint64(40) {
+		r := run(t, s, scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": "crash"}})
+		if r.Verdict == checkers.Violated && examined(r, evidence.Assertions) > 10 {
+			return
+		}
+	}
+	t.Error("no seed in which the rule was checked has failed")
+}

@@ -26,7 +26,7 @@ type engine interface {
 	CountUse(field evidence.Field, name string, used bool)
 	Omit(what string)
 
-	WantSecondNodes() bool
+	WantSecondNodes()
 	WithoutSecondNode(server sim.NodeID) string
 	MayRot(server sim.NodeID) bool
 	SecondNode(server sim.NodeID, disk *storage.Simulated) (sim.Node, error)

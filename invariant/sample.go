@@ -26,6 +26,10 @@ const (
 	newPercent     = 100
 	routinePercent = 25
 
+	// One run in so many starts no second node. Those may call hooks that change variables outside of the function that
+	// builds the world, and nothing shows whether that has hidden a violation.
+	undisturbedOneIn = 8
+
 	flipOneIn = 3 // of the sampled occasions has a flipped bit too
 
 	// A second node takes about as long as so many events of a run, and one more for so many bytes on its disk.
@@ -41,6 +45,9 @@ const (
 
 // draw reports whether an occasion is in the sample, and returns a random number for it.
 func (s *sampler) draw(c *checker, rule string, occasion send, isNew bool) (random uint64, sampled bool) {
+	if c.salt%undisturbedOneIn == 0 {
+		return 0, false
+	}
 	class := s.classOf(rule, occasion, isNew)
 	class.count++
 	percent := uint64(routinePercent)

@@ -46,6 +46,11 @@ type imposed struct {
 func (n *Network) Impose(c Condition) Handle {
 	n.handles++
 	n.conditions = append(n.conditions, imposed{n.handles, c})
+	if n.onKind != nil {
+		for _, kind := range c.Kinds {
+			n.onKind(kind)
+		}
+	}
 	if c.Cut {
 		n.cuts++
 		n.noteCut(n.handles, c, true)

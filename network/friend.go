@@ -26,6 +26,9 @@ func (n friendNetwork) Ordered(from, to, kind int) bool {
 // WatchFaults makes the network call f whenever a condition is imposed that is a fault.
 func (n friendNetwork) WatchFaults(f func()) { n.onFault = f }
 
+// WatchKinds makes the network call f with each kind of message that a new condition names.
+func (n friendNetwork) WatchKinds(f func(kind string)) { n.onKind = f }
+
 // WatchCuts makes the network call f when it begins or ceases to cut links. Empty lists mean all nodes.
 func (n friendNetwork) WatchCuts(f func(handle uint64, from, to []int, begins bool)) { n.watcher = f }
 

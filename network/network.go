@@ -34,6 +34,7 @@ type Network struct {
 
 	watcher func(handle uint64, from, to []int, begins bool) // of cuts, in a recorded run
 	faulted bool                                             // see Faulted
+	onKind  func(kind string)                                // see [friendNetwork.WatchKinds]
 	onFault func()                                           // see WatchFaults; it may be nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // askEvery is the time between two calls of [Replicas.Ask] for one replica.
@@ -102,7 +101,7 @@ func (r *run) exemption(s *replica) string {
 	switch {
 	case slices.Contains(r.setup.MayExit, s.id):
 		return "if it is in Setup.MayExit"
-	case slices.Contains(r.injector.DamagedDisks(), s.id):
+	case slices.Contains(r.injector.DamagedDisks(), s.id) && friend.Of(r.world).HasDamagedDisk(s.id): // a fault may miss
 		return "after its disk was damaged"
 	case slices.Contains(r.core, s.id):
 		return ""
@@ -123,7 +122,7 @@ func (r *run) obstacle(halting []sim.NodeID) string {
 			return "while Setup.Heal leaves a fault on the links of a server outside the core"
 		}
 		// RestDown leaves no server to spare, and may have left one in the core that was to exit.
-		mayHalt := r.disksFailed() || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
+		mayHalt := friend.Of(r.world).HasDamagedDisk(id) || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
 		lost := !inCore && r.setup.RestDown || mayHalt && slices.Contains(halting, id)
 		if !lost {
 			working = append(working, id)
@@ -223,8 +222,8 @@ func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 		if !behind {
 			continue
 		}
-		if why == "" && slices.Contains(halting, s.id) && r.disksFailed() { // it may be right to refuse its disk
-			why = "if it halts after a disk has failed"
+		if why == "" && slices.Contains(halting, s.id) && friend.Of(w).HasDamagedDisk(s.id) { // it may be right to refuse that
+			why = "if it halts after its disk was damaged"
 		}
 		why = cmp.Or(why, r.obstacle(halting))
 		if why == "" {
@@ -237,13 +236,6 @@ func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 		w.Violate("liveness", "a replica stays behind", "%s, %v after fault injection stopped and the clients finished%s\n%s",
 			c.where(late[0]), (w.Now() - began).Round(time.Millisecond), c.lead(c.goal), c.table())
 	}
-}
-
-// disksFailed reports whether a fault of the run may have made a disk return errors.
-func (r *run) disksFailed() bool {
-	return slices.ContainsFunc(faults.Kinds(), func(k faults.Kind) bool {
-		return k.Family == "disks" && k.ID != "diskslow" && k.ID != "powerloss" && r.injector.Injected()[k.ID] > 0
-	})
 }
 
 // where says how far a replica is.

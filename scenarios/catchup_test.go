@@ -15,6 +15,7 @@ import (
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"seedbed.example/storage"
 )
 
 // A fed cluster has a leader a, which sends each follower the entry after the last one that it has acknowledged. So a
@@ -41,6 +42,10 @@ func (f fed) world(w *sim.World) scenarios.Setup {
 					p.Send(id, acknowledged[id]+1)
 				}
 			}
+		}
+		file, err := storage.ReplaceFile(p.Disk(), "log", []byte("entries"))
+		if err == nil {
+			_, _ = storage.ReadAll(file)
 		}
 		p.Halt(fmt.Errorf("the disk has failed"))
 	})
@@ -172,12 +177,17 @@ func TestStuckReplicaIsFoundDespiteFaultsThatLast(t *testing.T) {
 func TestReplicasNeedAsManyServersAsTheCore(t *testing.T) {
 	failedSync := faults.Entry{For: time.Second, Fault: faults.SyncFailure{Node: 1, Rate: choice.Always}}
 	needsAll := func(_ *sim.World, s *scenarios.Setup) { s.Core = 3 }
-	violations, notTested := fed{halts: true}.outcomes(t, needsAll, deafLeader, failedSync)
+	violations, notTested := fed{halts: true}.outcomes(t, needsAll, deafLeader, damagedLeader)
 	if len(violations) > 0 || !strings.Contains(notTested, "fewer work than Setup.Core") {
 		t.Errorf("all servers are needed: got %q, and as not tested %q", violations, notTested)
 	}
 
-	violations, _ = fed{halts: true}.outcomes(t, nil, deafLeader, failedSync)
+	violations, _ = fed{halts: true}.outcomes(t, needsAll, deafLeader, failedSync)
+	if len(violations) != fedSeeds {
+		t.Errorf("an error that has left no damage should excuse nobody: got %q", violations)
+	}
+
+	violations, _ = fed{halts: true}.outcomes(t, nil, deafLeader, damagedLeader)
 	if len(violations) != fedSeeds {
 		t.Errorf("a majority should be enough: got %q", violations)
 	}

@@ -23,7 +23,7 @@ type Config struct {
 	Calls      bool              // record the system calls of machines too
 	Cover      bool              // collect the abstract states of nodes that publish one
 	Decisions  *choice.Recorder  // records every choice of the run, if not nil
-	Guard      bool              // detect messages that are changed after they were sent: [sim.Options.Guard]
+	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
 	EventLimit uint64            // 0: the engine's default
 	Monitor    *sim.Monitor      // observes the run, if not nil
 

@@ -56,6 +56,7 @@ func (s *Scenario) runDriven(ctx context.Context, config Config, around surround
 	r := &drivenRun{shape: s.driver.shape, plan: append(faults.Plan{}, config.Plan...)}
 	around.Driver, around.Origin, around.AllVariables = r, s.ID+s.origin, true
 	friend.Of(w).SetSurroundings(around)
+	friend.Of(w).GuardMessages()
 	s.Build(w, nil, "") // which lets the shrinker watch the world
 	complaint, err := s.driver.drive(w, append(faults.Plan{}, r.plan...))
 	if err != nil {

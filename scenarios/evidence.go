@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"seedbed.example/internal/base/evidence"
@@ -14,6 +16,9 @@ import (
 // evidence returns what the run has examined, and what its setup kept it from examining.
 func (r *run) evidence() evidence.Evidence {
 	w, s := friend.Of(r.world), &r.setup
+	for _, kind := range s.Kinds {
+		w.ExpectKind(kind)
+	}
 	all := w.Evidence()
 	counts := slices.ContainsFunc(all.Items, func(item evidence.Item) bool { return item.Check != "" })
 	if r.checked && !counts && len(w.Violations()) == 0 {
@@ -31,6 +36,10 @@ func (r *run) evidence() evidence.Evidence {
 	}
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
+	}
+	isJudged := counts || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
+	if s.Check == nil && hasAnswersToJudge(r.world.History()) {
+		all.CountUse(evidence.SetupCheck, "", isJudged)
 	}
 	r.countActions(&all)
 	if r.namesUndrawnFaults() {
@@ -59,6 +68,26 @@ func (r *run) evidence() evidence.Evidence {
 		}
 	}
 	return all
+}
+
+// hasAnswersToJudge reports whether clients have recorded answers that could be wrong. A client that always gets the same one,
+// as for a ping, records it only to show progress, and so do HTTP clients.
+func hasAnswersToJudge(h *history.History) bool {
+	var first *history.Operation
+	operations := h.Operations()
+	for i := range operations {
+		op := &operations[i]
+		_, isRequest := op.Input.(friend.Request)
+		if op.Outcome != history.OK || isRequest {
+			continue
+		}
+		first = cmp.Or(first, op)
+		_, ofStore := op.Input.(history.Input)
+		if ofStore || !reflect.DeepEqual(op.Output, first.Output) {
+			return true
+		}
+	}
+	return false
 }
 
 // shortSpan counts the run if the search has had no time for a series of faults, each of which takes the servers a timeout

@@ -39,7 +39,7 @@ func TestQuickGuardLeadsToTheHandler(t *testing.T) {
 			})
 			return scenarios.Setup{Faults: "calm"}
 		})
-		r := mustRun(t, s, scenarios.Config{Guard: true})
+		r := mustRun(t, s, scenarios.Config{})
 		if len(r.Violations) == 0 || !strings.Contains(r.Violations[0].Message, "after it was delivered, by shop, when it handled note") {
 			t.Errorf("note %d is changed: got %v", changed, r.Violations)
 		}

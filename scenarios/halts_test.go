@@ -4,9 +4,13 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"seedbed.example/storage"
 )
 
 func TestServerThatHaltsAtEveryStartViolatesLiveness(t *testing.T) {
@@ -42,6 +46,46 @@ func TestServerThatHaltsAtEveryStartViolatesLiveness(t *testing.T) {
 		}
 		if test.fails && failures < 10 {
 			t.Errorf("%s: %d of 20 seeds fail", name, failures)
+		}
+	}
+}
+
+func TestOnlyDamageToItsOwnDiskExcusesANodeThatKeepsHalting(t *testing.T) {
+	crash := faults.Entry{At: 2 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	for name, test := range map[string]struct {
+		fault   faults.Fault
+		delay   time.Duration // from a restart to the halt
+		refuses bool          // it halts whenever it finds its file, and not only on an error
+		fails   bool
+	}{
+		"at once":                {fault: faults.DiskSlow{Node: 2, By: 1}, refuses: true, fails: true},
+		"after a second":         {fault: faults.DiskSlow{Node: 2, By: 1}, delay: time.Second, refuses: true, fails: true},
+		"after errors":           {fault: faults.ReadError{Node: 1, Rate: choice.Always}, refuses: true, fails: true},
+		"while there are errors": {fault: faults.ReadError{Node: 1, Rate: choice.Always}},
+		"with a damaged disk":    {fault: faults.Unreadable{Node: 1, Rate: choice.Always}},
+		"beside a damaged disk":  {fault: faults.Unreadable{Node: 2, Rate: choice.Always}, refuses: true, fails: true},
+	} {
+		s := scenarios.New("halts", func(w *sim.World) scenarios.Setup {
+			for _, server := range []string{"a", "b", "c"} {
+				w.Serve(server, func(p *sim.Process) {
+					file, err := p.Disk().Open("state")
+					if err != nil {
+						_, _ = storage.ReplaceFile(p.Disk(), "state", []byte("data"))
+						return
+					}
+					p.Sleep(test.delay)
+					_, err = storage.ReadAll(file)
+					if err != nil || test.refuses {
+						p.Halt(errors.New("no state"))
+					}
+				})
+			}
+			return scenarios.Setup{}
+		})
+		r := mustRun(t, s, scenarios.Config{Plan: faults.Plan{{At: time.Second, Fault: test.fault}, crash}})
+		failed := len(r.Violations) > 0 && strings.Contains(r.Violations[0].Message, "a keeps halting")
+		if failed != test.fails || r.Reason != "" {
+			t.Errorf("%s: got %s %s%v", name, r.Verdict, r.Reason, r.Violations)
 		}
 	}
 }

@@ -97,7 +97,7 @@ func (r *run) recordUnfinished(when, missing, details string) {
 	}
 	var clients []string
 	for _, id := range w.Clients() {
-		if !w.Finished(id) && id != r.rest.waiter {
+		if friend.Of(w).Awaits(id) && id != r.rest.waiter {
 			clients = append(clients, w.Name(id))
 		}
 	}
@@ -162,8 +162,15 @@ func (r *run) lastAnswer() (last time.Duration) {
 }
 
 // done reports whether all clients have finished, and then the servers.
-func (r *run) done() bool {
-	return r.clientsFinished() && (r.setup.Done == nil || r.setup.Done())
+func (r *run) done() (finished bool) {
+	if !r.clientsFinished() || r.over() {
+		return false
+	}
+	if r.setup.Done == nil {
+		return true
+	}
+	r.world.CatchPanic("Setup.Done or Missing", func() { finished = r.setup.Done() })
+	return finished
 }
 
 // waiting describes the clients that have not finished, a line for each call that they

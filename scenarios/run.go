@@ -35,8 +35,7 @@ var (
 //
 // Config{Seed: n} is not the run that go test or the command makes of seed n: unless a profile is named, its faults come
 // from the profile "swarm", and theirs from "mix". Set [Config.Mixed] to get their run, and give Config.Parameters what
-// the test or the command line sets. Only with [Config.Guard] does Run detect a message that is changed after it was sent.
-// It does not shrink or save a failure.
+// the test or the command line sets. Run does not shrink or save a failure.
 //
 // Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
 // there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.
@@ -54,6 +53,13 @@ func (s *Scenario) runOnce(ctx context.Context, a attempt) (*Result, error) {
 		return nil, err
 	}
 	r := s.newRun(ctx, a)
+	r.build(values)
+	if friend.Of(r.world).NeedsTwin() {
+		twin := r.world
+		r = s.newRun(ctx, a)
+		r.twin = twin
+		r.build(values)
+	}
 	result := &Result{Scenario: s.ID, Config: a.config, Values: values, World: r.world, run: r}
 	if err := r.execute(result); err != nil {
 		return nil, err
@@ -123,6 +129,9 @@ func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
 	})
 	around.Driver, around.Origin = r, s.ID+s.origin
 	friend.Of(r.world).SetSurroundings(around)
+	if !s.general { // a bundled scenario has no code of the user, and a test of its own for that
+		friend.Of(r.world).GuardMessages()
+	}
 	r.steps = config.Steps
 	if r.steps != nil {
 		friend.Of(r.world).UseSteps(r.steps)
@@ -130,16 +139,28 @@ func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
 	return r
 }
 
-// prepare adds the servers, the clients and the faults to the world. It sets the plan of the result, and completes its
+// build calls the function of the test, which adds the servers to the world and returns the setup.
+func (r *run) build(values Values) {
+	w, engine := r.world, friend.Of(r.world)
+	returned := false
+	defer func() {
+		if !returned { // t.Fatal or t.Skip has ended this goroutine: see execute
+			r.leaveViolation(new(Result))
+			w.Close()
+		}
+	}()
+	given := maps.Clone(values) // resolve adds to them
+	engine.SetBuilder(func(other *sim.World) { r.scenario.Build(other, given, r.config.Mistake) })
+	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, values, r.config.Mistake) })
+	engine.SetBuilder(nil)
+	engine.SetTwin(r.twin, r.mayHave)
+	returned = true
+}
+
+// prepare adds the clients and the faults to a world that has been built. It sets the plan of the result, and completes its
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
-	engine := friend.Of(w)
-	given := maps.Clone(result.Values) // resolve adds to them
-	buildAgain := func(other *sim.World) { r.scenario.Build(other, given, config.Mistake) }
-	engine.SetBuilder(buildAgain)
-	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build(w, result.Values, config.Mistake) })
-	engine.SetBuilder(nil)
 	if err := w.NoMachines(); err != nil {
 		return err
 	}
@@ -148,7 +169,6 @@ func (r *run) prepare(result *Result) error {
 	if err != nil {
 		return err
 	}
-	engine.BuildTwin(buildAgain, r.mayHave)
 	if r.setup.Ordered {
 		w.Network().Impose(network.Condition{Ordered: true})
 	}
@@ -216,6 +236,9 @@ func (r *run) runPhases(plan faults.Plan) (complete bool) {
 	if !survived {
 		return true
 	}
+	if w.Context().Err() != nil { // the functions of the test must not see servers that have not even started
+		return false
+	}
 	r.dismissOperator()
 	r.recover()
 	r.catchUp()
@@ -273,6 +296,7 @@ type run struct {
 	scenario *Scenario
 	attempt
 	world  *sim.World
+	twin   *sim.World // from which invariants get their second nodes, or nil
 	source choice.Source
 	open   *openMode // the part of source that the profile may change; nil if there is none
 	setup  Setup
@@ -309,8 +333,6 @@ type run struct {
 
 	longestValue int            // that the plan makes clients write
 	steady       *faults.Steady // of the plan, or nil
-
-	unstarted []sim.NodeID // see start
 
 	review  review  // of its violation, or nil
 	excused excuses // that its checks have used

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
@@ -59,8 +60,9 @@ func TestSabotageTellsStrongTestsFromWeakOnes(t *testing.T) {
 			return scenarios.Setup{Workload: scenarios.Workload{Store: store}, Check: scenarios.Linearizable(w, "register")}
 		}, [...]judge.Reaction{noticed, noticed, noticed, noticed}},
 
-		"a store without a check": {func(*sim.World) scenarios.Setup {
-			return scenarios.Setup{Workload: scenarios.Workload{Store: scenarios.Server(1, timeout)}}
+		"a store with an empty check": {func(*sim.World) scenarios.Setup {
+			accept := func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil }
+			return scenarios.Setup{Workload: scenarios.Workload{Store: scenarios.Server(1, timeout)}, Check: accept}
 		}, [...]judge.Reaction{missed, missed, missed, noticed}},
 
 		"only an upper bound": {func(*sim.World) scenarios.Setup {

@@ -30,7 +30,7 @@ func (r *run) beginFaults(plan faults.Plan) bool {
 	if r.steps != nil {
 		friend.Of(r.world).ObserveSteps()
 	}
-	return r.start(plan)
+	return true
 }
 
 // playSteps runs the part of the fault phase that follows the list.

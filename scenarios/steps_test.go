@@ -109,7 +109,7 @@ func (a *audit) check() (checkers.Verdict, []checkers.Violation) {
 func (a *audit) post(send func(sim.NodeID, sim.Message), to sim.NodeID, hops int) {
 	l := &letter{number: len(a.letters), to: to, sent: a.world.Now(), hops: hops}
 	a.letters = append(a.letters, l)
-	send(to, l)
+	send(to, l.number) // and not the letter, which changes
 	l.left = true
 }
 
@@ -151,7 +151,7 @@ func (n *auditor) expire(timer int) {
 }
 
 func (n *auditor) Receive(from sim.NodeID, m sim.Message) {
-	l, w := m.(*letter), n.world
+	l, w := n.letters[m.(int)], n.world
 	l.copies++
 	if from == l.to {
 		w.Always("a message to oneself arrives once", l.copies == 1)

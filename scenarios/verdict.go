@@ -51,10 +51,12 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 	if verdict != checkers.Violated && len(w.Violations()) == 0 && r.extent() == steplist.WholeRun {
 		r.awaitPrograms()
 	}
+	if len(w.Violations()) == 0 {
+		w.CatchPanic("the description of operations", func() { addCounterexamples(found) })
+	}
 	if len(w.Violations()) > 0 {
 		return checkers.Violated, violationsOf(w)
 	}
-	addCounterexamples(found)
 	return verdict, found
 }
 

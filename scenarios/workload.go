@@ -120,7 +120,7 @@ type clients struct {
 	script *steer.Script // replaces the drawn operations, if it is not nil
 
 	changed    *string       // the key of the last change that was acknowledged
-	progressed time.Duration // when a client last called Progressed
+	progressed time.Duration // when a client last called Progressed, or finished an operation of Each
 	appends    map[int]int   // how many were drawn for each key, if lists have a limit
 }
 
@@ -154,7 +154,8 @@ func (l *clients) share(number int) int {
 }
 
 // Each calls send for each of the client's operations, at times that are spread
-// over the fault phase.
+// over the fault phase. Each call that returns is progress, so that the time in
+// [Setup.Bound] begins again, unless it has recorded only operations without an answer.
 //
 // Whether an operation is sent is a choice too. Every seed sends all of them, and a
 // shrunk failure only those that matter.
@@ -166,9 +167,34 @@ func (c *Client) Each(send func(i int)) {
 			return
 		}
 		c.operation = i + 1
+		recorded := c.workload.world.History().Len()
 		send(i)
 		c.operation = 0
+		if c.workload.recovered && !c.wasRefusedSince(recorded) {
+			c.Progressed()
+		}
 	})
+}
+
+// wasRefusedSince reports whether the client has recorded operations from an index of the history on, and none was answered.
+func (c *Client) wasRefusedSince(first int) (refused bool) {
+	w := c.workload.world
+	for _, op := range w.History().Operations()[first:] {
+		if op.Client != w.Client(c.ID()) {
+			continue
+		}
+		if isAnswered(&op) {
+			return false
+		}
+		refused = true
+	}
+	return refused
+}
+
+// isAnswered reports whether the system has served an operation. An HTTP request that has failed got only an error.
+func isAnswered(op *history.Operation) bool {
+	_, isRequest := op.Input.(friend.Request)
+	return op.Outcome == history.OK || op.Outcome == history.Failed && !isRequest
 }
 
 // Rand returns the random numbers for one purpose, like [sim.Process.Rand]. Within
@@ -255,8 +281,10 @@ func (c *Client) useStore() {
 		return
 	}
 	draw, sent := c.Rand("operation"), false
+	// A client that has crashed begins again, and must not write the same values as before.
+	earlier := int(friend.Of(c.workload.world).Life(int(c.ID()))) * c.workload.share(c.Number)
 	c.each(func(i int) {
-		if in, ok := s.draw(draw, i); ok && c.admitted(i+1) {
+		if in, ok := s.draw(draw, earlier+i); ok && c.admitted(i+1) {
 			s.do(s.cued(in, i+1))
 			sent = true
 		}

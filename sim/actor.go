@@ -55,6 +55,7 @@ type actor struct {
 	version  int       // that starts next
 	tool     *tool     // runs in place of them, if it is not nil
 
+	bootLife uint32        // the value of life for which a start was last scheduled
 	booted   time.Duration // when its current start began; never if that has ended
 	endings  []Ending      // of its earlier starts
 	overruns []overrun
@@ -211,7 +212,7 @@ func (a *actor) begin(what string) {
 		machine.Restore() //seedbed:allow it only moves memory
 	}
 	if g := a.world.guard; g != nil {
-		g.begin(a.name + ", when it handled " + what)
+		g.begin(a, what)
 	}
 	if a.world.trace != nil {
 		a.world.recordOutput()
@@ -327,6 +328,9 @@ type diskHost struct{ a *actor }
 func (h diskHost) Spend(d time.Duration) {
 	a := h.a
 	a.enter()
+	if a.program == nil { // as on a disk that is watched
+		a.crashIfDue()
+	}
 	d = a.world.untilDelaysEnd(a.localNow(), d, a.world.options.Disk.Slowest())
 	switch {
 	case d <= 0:

@@ -33,7 +33,7 @@ func (w *World) Never(what string, bad bool) {
 func (w *World) Eventually(property string, ok bool) {
 	w.countAssertion(property)
 	held, asked := w.eventually[property]
-	if held || asked && !ok {
+	if held || asked && !ok || w.second.muted {
 		return
 	}
 	if w.eventually == nil {
@@ -50,6 +50,9 @@ func (w *World) End() bool {
 		if a.database != nil {
 			a.database.End()
 		}
+	}
+	if w.guard != nil {
+		w.guard.flush(w)
 	}
 	if len(w.violations) > 0 {
 		return false

@@ -21,7 +21,6 @@ type input struct {
 
 	packet  packet
 	origin  *provenance
-	guarded *guarded
 	ordered bool // its link keeps the order of messages
 
 	latestCopy time.Duration // replaces latest after a delivery, since a duplicate is often late by itself

@@ -14,6 +14,7 @@ import (
 // starts no earlier than that crash.
 func (w *World) boot(a *actor) {
 	life := a.life()
+	a.bootLife = life
 	w.At(a.busyUntil, func() {
 		if a.state == up || a.life() != life || a.retired || a.tool.holdsBack() {
 			return
@@ -255,6 +256,7 @@ func (a *actor) haltNow() {
 	if stopping != notStopping {
 		a.stopped(crash, stopping)
 	} else {
+		a.bootLife = life
 		w.At(a.busyUntil+a.restartDelay(), func() {
 			if a.life() == life {
 				w.Restart(a.id)

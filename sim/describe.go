@@ -28,11 +28,22 @@ func (w *World) describe(v any) string {
 // caption returns the text that the test or the protocol has for a value, or "".
 func (w *World) caption(v any) string {
 	if w.describer != nil {
-		if text := w.describer(v); text != "" {
+		if text := w.ownCaption(v); text != "" {
 			return text
 		}
 	}
 	return w.sketches.Caption(v)
+}
+
+// ownCaption calls the function of [World.DescribeWith]. Only a recorded run does that, so a panic must not change the run.
+func (w *World) ownCaption(v any) (text string) {
+	defer func() {
+		thrown := recover()
+		if thrown != nil {
+			text = fmt.Sprintf("%s (the function of DescribeWith panicked: %v)", describe(v), thrown)
+		}
+	}()
+	return w.describer(v)
 }
 
 // describe formats a value much like fmt's %+v, but without addresses, which

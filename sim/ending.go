@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"seedbed.example/internal/base/friend"
 )
 
 // An Ending says how one start of a server has ended.
@@ -33,6 +35,34 @@ const (
 	endedByKill  = "kill"
 	endedByCrash = "crash"
 )
+
+// MayKeepHalting reports whether a node has halted, and has not yet stayed up for long enough to show that it has recovered.
+// It is false of programs: see [World.AwaitPrograms].
+func (w friendWorld) MayKeepHalting(id NodeID) bool {
+	a := w.actor(id)
+	isProgram := a.lives != nil && a.newNode != nil
+	n := len(a.endings)
+	if isProgram || n == 0 || a.endings[n-1].How != endedByExit {
+		return false
+	}
+
+	// Most nodes that can't work notice that at once. One that has halted twice in a row may take as long as it did before.
+	needed := 300 * time.Millisecond
+	if n > 1 && a.endings[n-2].How == endedByExit {
+		last := a.endings[n-1]
+		needed += 2 * (last.At - last.Began)
+	}
+	return a.state == down || w.now-a.booted < needed
+}
+
+// HasDamagedDisk reports whether a server may have lost data on its disk through no fault of its own.
+func (w friendWorld) HasDamagedDisk(id NodeID) bool {
+	a := w.actor(id)
+	if a.lives != nil && a.lives.Damaged {
+		return true
+	}
+	return a.disk != nil && (a.disk.Corrupt() || friend.Of(a.disk).LostSector())
+}
 
 var errExitedWell = errors.New("exit status 0")
 

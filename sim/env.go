@@ -8,8 +8,8 @@ import (
 )
 
 // A Message is what nodes send each other: a value of any type. Neither the
-// sender nor the receiver may change it after it was sent; [Options.Guard]
-// detects that. Faults and traces identify messages by the name of their type; see [Kinded] for envelopes.
+// sender nor the receiver may change it after it was sent; the runs of a scenario and [Options.Guard]
+// detect that. Faults and traces identify messages by the name of their type; see [Kinded] for envelopes.
 type Message = any
 
 // A Node is a server written as a state machine, which handles one event at a

@@ -180,6 +180,9 @@ func (w friendWorld) Evidence() evidence.Evidence {
 	for _, alternative := range x.asked {
 		all.CountUse(evidence.EnvBuggify, alternative.name, alternative.taken)
 	}
+	for _, kind := range w.kinds.expected {
+		all.CountUse(evidence.MessageKind, kind, w.HasSent(kind))
+	}
 	for _, assertion := range x.byName[:] {
 		if assertion.count > 0 {
 			all.CountReach(evidence.Assertion, assertion.name, assertion.count)

@@ -48,9 +48,9 @@ func (c *conductor) holdAll() {
 }
 
 // holdSent takes a message that the network has accepted, with the lowest latency of its link.
-func (c *conductor) holdSent(p packet, o *provenance, watched *guarded, now time.Duration, d *network.Delivery) {
+func (c *conductor) holdSent(p packet, o *provenance, now time.Duration, d *network.Delivery) {
 	for i := range d.Copies {
-		in := &input{packet: p, origin: o, guarded: watched, earliest: now + d.Delay[i]}
+		in := &input{packet: p, origin: o, earliest: now + d.Delay[i]}
 		in.latest = c.latest(in, now, c.free)
 		in.latestCopy = c.latest(in, now, c.allowed)
 		c.holdMessage(in)
@@ -138,9 +138,6 @@ func (c *conductor) inFlight(in *input) uint32 {
 	ref, place := w.inFlight.place()
 	*place = in.packet
 	w.steps.origins[ref] = in.origin
-	if in.guarded != nil {
-		w.guard.inFlight[ref] = in.guarded
-	}
 	return ref
 }
 

@@ -34,6 +34,7 @@ const (
 // [World.CrashAt] at time now, the handler is interrupted there. The function
 // that AtSend returns cancels the call.
 func (w *World) AtSend(id NodeID, n int, messageType string, f func(now time.Duration)) (cancel func()) {
+	w.friend.ExpectKind(messageType)
 	return w.actor(id).addHook(trigger{onSend, messageType}, n, f)
 }
 
@@ -62,7 +63,11 @@ func (a *actor) Point(name string) {
 	if len(a.hooks) > 0 {
 		a.runHooks(onPoint, envelope.Kind{Type: name})
 	}
-	if (a.world.sweeps || len(a.world.watchers) > 0) && (a.program == nil || !a.program.busy()) { // a machine's are its system calls
+	if a.program != nil && a.program.busy() { // the passes of a machine are its system calls
+		return
+	}
+	a.crashIfDue()
+	if len(a.world.watchers) > 0 {
 		a.passed(a.passNamed(a, "point", name, name, 0))
 	}
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"reflect"
+	"slices"
 	"unsafe"
 
 	"seedbed.example/internal/base/envelope"
@@ -25,6 +26,8 @@ type kinds struct {
 	used  int
 	all   []kind
 	names map[string]int // the numbers of kinds that messages have returned
+
+	expected []string // see [friendWorld.ExpectKind]
 }
 
 type kind struct {
@@ -169,6 +172,13 @@ func (w *World) HasSent(messageType string) bool {
 		}
 	}
 	return false
+}
+
+// ExpectKind says that the test names a kind of message. If no run sends one, the name may be misspelled.
+func (w friendWorld) ExpectKind(name string) {
+	if !slices.Contains(w.kinds.expected, name) {
+		w.kinds.expected = append(w.kinds.expected, name)
+	}
 }
 
 func kindName(m Message) string {

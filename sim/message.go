@@ -18,6 +18,7 @@ type packet struct {
 	reset   reset  // whether it is lost in a reset of its connection
 	sent    uint64 // the trace event of the send, 0 if there is no trace
 	news    *news  // of its sender; nil unless answers are observed
+	seal    seal   // only in a world with a guard
 }
 
 // Send sends m to a node and does not wait for a reply. The network may delay,
@@ -34,7 +35,11 @@ func (a *actor) send(from, to NodeID, m Message) {
 		kind = w.kinds.of(m, w.register)
 	}
 	var pass *friend.Pass
-	if w.sweeps || len(w.watchers) > 0 {
+	// A crash that is due must come here whether or not anybody watches messages.
+	if a.crashAt != never && receiver != a && !isPacket(m) {
+		a.crashIfDue()
+	}
+	if len(w.watchers) > 0 {
 		pass = a.passMessage(receiver, m, &w.kinds.all[kind])
 	}
 	// Most messages are intact and unobserved, and take the short path below.
@@ -101,9 +106,9 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	if delivery.Copies == 0 {
 		w.counts.Dropped++
 	}
-	var watched *guarded
+	var sealed seal
 	if w.guard != nil && !isPacket(m) {
-		watched = w.guard.send(w, arrives, kind, a, receiver)
+		sealed = w.guard.send(w, arrives, kind, a, receiver)
 	}
 	fate := notReset
 	if len(w.connections.taps) > 0 && delivery.Copies > 0 {
@@ -115,18 +120,17 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	}
 	news := w.observers.newsOf(a.id)
 	if w.conductor != nil {
-		held := packet{message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent, news: news}
-		w.conductor.holdSent(held, sentBy, watched, now, &delivery)
+		held := packet{
+			message: arrives, from: from, to: to, kind: int32(kind), spoiled: spoiled, reset: fate, sent: sent, news: news, seal: sealed,
+		}
+		w.conductor.holdSent(held, sentBy, now, &delivery)
 		delivery.Copies = 0
 	}
 	for i := range delivery.Copies {
 		ref, packet := w.inFlight.place()
 		packet.message, packet.from, packet.to = arrives, from, to
 		packet.kind, packet.spoiled, packet.reset, packet.sent = int32(kind), spoiled, fate, sent
-		packet.news = news
-		if watched != nil {
-			w.guard.inFlight[ref] = watched
-		}
+		packet.news, packet.seal = news, sealed
 		if sentBy != nil {
 			w.steps.origins[ref] = sentBy
 		}
@@ -217,9 +221,6 @@ func (w *World) arrives(e event) bool {
 
 func (w *World) drop(ref uint32, reason string) {
 	packet := w.inFlight.take(ref)
-	if w.guard != nil {
-		w.guard.drop(ref)
-	}
 	w.counts.Dropped++
 	w.hash.add(uint64(w.now), ^uint64(packet.to.Node()))
 	if w.trace != nil {
@@ -243,7 +244,7 @@ func (w *World) deliver(ref uint32) {
 		w.steps.delivered(ref, from, a, kind)
 	}
 	if w.guard != nil {
-		w.guard.deliver(w, ref)
+		w.guard.deliver(w, packet)
 	}
 	if packet.news != nil {
 		w.observers.hear(a, packet.news)

@@ -26,6 +26,7 @@ type watchedFile struct {
 // has written.
 func (a *actor) onDisk(operation string, reach reach, do func()) {
 	a.enter()
+	a.crashIfDue()
 	a.world.passing.reach = reach
 	p := a.announce(a, friend.Pass{
 		Operation: operation, Tearable: reach != oneSector, CrossesBlock: reach == severalBlocks, Where: a.world.passing.byStack,
@@ -36,9 +37,8 @@ func (a *actor) onDisk(operation string, reach reach, do func()) {
 	}
 }
 
-// Settled lets package wal skip a sync, as on a disk that is not watched. A sweep aims at that sync too, and its saved
-// runs have it.
-func (d watchedDisk) Settled() bool { return !d.a.world.sweeps && friend.Of(d.a.disk).Settled() }
+// Settled lets package wal skip a sync, as on a disk that is not watched.
+func (d watchedDisk) Settled() bool { return friend.Of(d.a.disk).Settled() }
 
 func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
 	if err != nil {

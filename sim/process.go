@@ -189,6 +189,15 @@ func (w *World) Finished(id NodeID) bool {
 	return p != nil && p.finished
 }
 
+// Awaits reports whether a client has yet to finish. One that has crashed never will, unless it is being restarted.
+func (w friendWorld) Awaits(client NodeID) bool {
+	a := w.actor(client)
+	if a.state == down {
+		return a.bootLife == a.life()
+	}
+	return !w.Finished(client)
+}
+
 // Lookup returns the address of the server or client with a name.
 func (p *Process) Lookup(name string) (id NodeID, ok bool) {
 	for _, a := range p.world.actors[1:] {

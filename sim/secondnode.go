@@ -17,7 +17,8 @@ import (
 // node is started on a copy of its disk, while the first one goes on.
 //
 // That code calls the hooks of the test, and may change variables of the function that has built the world. So the second
-// node comes from a twin: another world that the same function has built, and that never runs.
+// node comes from a twin: another world that the same function has built, and that never runs. The twin is built first, so
+// that variables outside of that function belong to the world that does run.
 
 // secondNodes is what a world needs to start those.
 type secondNodes struct {
@@ -27,7 +28,8 @@ type secondNodes struct {
 	shared  any    // see [friendWorld.Invariants]
 	allows  func(kind string, server NodeID) bool
 
-	muted bool // a second node of this world itself is starting, so what its hooks report is ignored
+	muted   bool // a second node is starting, so what its hooks report to this world is ignored
+	started bool // one has been
 
 	sampleFailed bool // see [friendWorld.NeedsThoroughRun]
 	unfaithful   bool // see [friendWorld.RefuseSecondNodes]
@@ -35,38 +37,35 @@ type secondNodes struct {
 
 var errSameNode = errors.New("its function returns the same node at each start")
 
-// twinPurpose is the [friendWorld.Purpose] of a twin.
-type twinPurpose struct{}
-
 // Invariants returns where package invariant keeps what all rules of the world share.
 func (w friendWorld) Invariants() *any { return &w.second.shared }
 
-// WantSecondNodes is called while a world is built. It reports false in a twin, whose invariants are never checked.
-func (w friendWorld) WantSecondNodes() bool {
-	w.second.wanted = true
-	return w.preparation.purpose != twinPurpose{}
+// WantSecondNodes is called while a world is built.
+func (w friendWorld) WantSecondNodes() { w.second.wanted = true }
+
+// NeedsTwin reports whether a world that has just been built is to become the twin of one that is built again.
+func (w friendWorld) NeedsTwin() bool {
+	return w.second.wanted && len(w.violations) == 0 && w.whyNoTwin() == ""
 }
 
-// BuildTwin is called when the world has been built by the function build. Allows says which faults the test allows.
-func (w friendWorld) BuildTwin(build func(*World), allows func(kind string, server NodeID) bool) {
-	s := &w.second
-	if !s.wanted {
-		return
-	}
-	s.allows = allows
+// whyNoTwin returns why a world that has just been built can have no twin, or "".
+func (w friendWorld) whyNoTwin() string {
 	switch {
 	case w.surroundings.NoSecondNodes:
-		s.lacking = "a restarted node gets state from variables of the test, which starting a second node could change. " +
-			"Keep that state on Env.Disk"
+		return "a restarted node gets state from variables of the test, or changes them, as a second node would too. " +
+			"Keep a node's state on Env.Disk, and declare the test's variables inside the function that builds the world"
 	case w.machines:
-		s.lacking = "the world has machines or programs, and can't be built a second time beside them"
+		return "the world has machines or programs, and can't be built a second time beside them"
 	case w.counts.Events > 0:
-		s.lacking = "the function that builds the world also runs it"
-	default:
-		s.twin = NewWorld(Options{Choices: w.options.Choices})
-		s.twin.preparation.purpose = twinPurpose{}
-		w.CatchPanic("building the world a second time", func() { build(s.twin) })
+		return "the function that builds the world also runs it"
 	}
+	return ""
+}
+
+// SetTwin is called when the world has been built. Twin is nil if it needs none or can have none. Allows says which faults
+// the test allows.
+func (w friendWorld) SetTwin(twin *World, allows func(kind string, server NodeID) bool) {
+	w.second.twin, w.second.allows, w.second.lacking = twin, allows, w.whyNoTwin()
 }
 
 // WithoutSecondNode returns why no second node of a server can be started, or "".
@@ -77,8 +76,10 @@ func (w friendWorld) WithoutSecondNode(server NodeID) string {
 		return "they were not declared by the function that builds the world of simtest.Run or of a scenario"
 	case !s.allows("crash", server):
 		return "the Setup rules out crashes, at least of some servers"
-	case s.twin == nil:
+	case s.lacking != "":
 		return s.lacking
+	case s.twin == nil:
+		return "they were declared while the world was running"
 	case int(a.id) >= len(s.twin.actors) || s.twin.actors[a.id].name != a.name || s.twin.actors[a.id].newNode == nil:
 		return "a server is no node, or was added while the world was running"
 	}
@@ -108,8 +109,6 @@ func (w friendWorld) SecondNode(server NodeID, disk *storage.Simulated) (Node, e
 // That may disturb the run, so the caller must end it.
 func (w friendWorld) OwnSecondNode(server NodeID, disk *storage.Simulated) (Node, error) {
 	a := w.actor(server)
-	w.second.muted = true
-	defer func() { w.second.muted = false }()
 	return w.startApart(a, disk, func() Node {
 		node := a.newNode()
 		if isSameNode(node, a.lastNode) { // which must not be started while it runs
@@ -132,6 +131,9 @@ func (w friendWorld) RefuseSecondNodes(server NodeID) {
 // RefusesSecondNodes reports whether RefuseSecondNodes has been called.
 func (w friendWorld) RefusesSecondNodes() bool { return w.second.unfaithful }
 
+// StartedSecondNodes reports whether the run has started any.
+func (w friendWorld) StartedSecondNodes() bool { return w.second.started }
+
 // SamplesInvariants reports whether the run may leave out second nodes, to save time.
 func (w friendWorld) SamplesInvariants() bool { return w.surroundings.Checks == surroundings.Sampled }
 
@@ -140,12 +142,14 @@ func (w friendWorld) NoteSampledFailure() { w.second.sampleFailed = true }
 
 // NeedsThoroughRun reports whether a quick check has found something. A thorough one finds the first step that is wrong.
 func (w friendWorld) NeedsThoroughRun() bool {
-	return w.second.sampleFailed || w.guard != nil && w.guard.changed
+	return w.second.sampleFailed || w.NeedsThoroughGuard()
 }
 
 // startApart starts a node with the address and the clocks of an actor.
 func (w *World) startApart(a *actor, disk *storage.Simulated, newNode func() Node) (node Node, err error) {
 	env := &apartEnv{actor: a, now: max(w.now, a.localNow()), disk: disk}
+	w.second.muted, w.second.started = true, true
+	defer func() { w.second.muted = false }()
 	if w.trace != nil { // what it prints belongs to no step
 		w.recordOutput()
 		defer w.surroundings.Output.Take()

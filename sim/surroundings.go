@@ -6,12 +6,7 @@ import (
 )
 
 // SetSurroundings gives a new world its surroundings, before anything is added to it.
-func (w friendWorld) SetSurroundings(around surroundings.Run) {
-	w.surroundings = around
-	if w.guard != nil && w.trace == nil {
-		w.guard.quick, w.guard.sampling = around.Checks != surroundings.Thorough, around.Checks == surroundings.Sampled
-	}
-}
+func (w friendWorld) SetSurroundings(around surroundings.Run) { w.surroundings = around }
 
 // Surroundings returns them, or the zero value.
 func (w friendWorld) Surroundings() surroundings.Run { return w.surroundings }

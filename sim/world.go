@@ -32,7 +32,8 @@ type Options struct {
 	// Guard detects messages that are changed after they were sent, by any code
 	// that shares memory with them, and reports who changed them. This makes runs
 	// many times slower but does not change them otherwise. Messages of more than
-	// 100,000 values are not checked.
+	// 100,000 values are not checked. Without Guard, the worlds of packages scenarios
+	// and simtest still have a cheaper check.
 	Guard bool
 	// Cover collects the abstract states of nodes for [World.States].
 	Cover bool
@@ -186,13 +187,14 @@ func NewWorld(options Options) *World {
 	w.register = friend.Of(w.network).Number
 	w.sendIntact = friend.Of(w.network).SendIntact
 	friend.Of(w.network).WatchFaults(w.markFault)
+	friend.Of(w.network).WatchKinds(w.friend.ExpectKind)
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)
 	w.timers.reserve(32)
 	w.actions.reserve(64)
 	if options.Guard {
-		w.guard = newGuard()
+		w.guard = &guard{thorough: true}
 	}
 	if options.Record {
 		w.trace = &Trace{}
@@ -388,7 +390,7 @@ func (w *World) runFunction(what string, f func()) {
 		f()
 		return
 	}
-	w.guard.begin(what)
+	w.guard.begin(nil, what)
 	f()
 	w.guard.end(w)
 }
@@ -433,7 +435,7 @@ func (w *World) Violations() []Violation { return w.violations }
 func (w *World) Close() {
 	w.unwatch()
 	if w.guard != nil {
-		w.guard.close(w)
+		w.guard.flush(w)
 	}
 	if w.second.twin != nil {
 		w.second.twin.Close()

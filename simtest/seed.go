@@ -26,7 +26,7 @@ func (p *property) firstRun(t testing.TB, seed uint64) scenarios.Config {
 func (p *property) runOne(t *testing.T, seed uint64) {
 	t.Helper()
 	config := p.firstRun(t, seed)
-	config.Record, config.Guard = true, true
+	config.Record = true
 	result, err := p.runAlone(t, config)
 	// A command from a report has -v for another reason: see commandWith.
 	if result != nil && testing.Verbose() && p.settings.hash == "" {

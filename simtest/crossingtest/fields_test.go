@@ -429,6 +429,7 @@ func (r *ring) useClients(send func(c *scenarios.Client, i int)) {
 
 // useStore adds a workload whose operations call do.
 func (r *ring) useStore(do store) {
+	r.setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil } // or the verdict is unknown
 	r.setup.Workload = scenarios.Workload{
 		Clients: 2, Operations: operations, Store: func(*sim.Process) scenarios.Store { return do },
 	}

@@ -31,6 +31,14 @@ const (
 	// EnvBuggify has the alternatives that nodes have asked about, and those of Setup.Alternatives.
 	EnvBuggify Field = "Env.Buggify"
 
+	// SetupCheck is requested by a run whose clients record answers, if it lacks a Check. An assertion, an invariant or
+	// another check can stand in for that.
+	SetupCheck Field = "Setup.Check"
+
+	// MessageKind has the kinds of message that Setup.Kinds, a condition of the network or World.AtSend names. A run has
+	// used one if it was sent.
+	MessageKind Field = "message"
+
 	// Invariant has the rules that are about disks. A run has used one if that was false of a server with an empty disk.
 	Invariant Field = "invariant"
 

@@ -22,7 +22,7 @@ type Run struct {
 	// may see a brief change that another has made.
 	AllVariables bool
 
-	// Checks says how much time the guard of messages and the invariants may save.
+	// Checks says how much time the invariants may save, and whether the run may be repeated for a closer look.
 	Checks Checks
 
 	// NoSecondNodes keeps invariants from starting a node on a copy of a disk.
@@ -68,10 +68,10 @@ type Run struct {
 type Checks uint8
 
 const (
-	// Thorough checks find the first step that is wrong.
+	// Thorough checks are those of a run that is not made again.
 	Thorough Checks = iota
 
-	// Quick ones find that something is wrong, but perhaps not where.
+	// Quick ones may find that a message has changed, but not where.
 	Quick
 
 	// Sampled ones are quick, and look only at some of what is costly. Other seeds make up for that.

@@ -55,6 +55,7 @@ func (s *Supervisor) Run(choices choice.Source, reported, guard bool, drive func
 	around.Processes.New = reported
 	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Guard: guard, Monitor: &dog.monitor})
 	friend.Of(w).SetSurroundings(around)
+	friend.Of(w).GuardMessages()
 	defer w.Close()
 	drive(w)
 }

@@ -73,6 +73,13 @@ func (f *Facts) gaps() []gap {
 	if b.Evidence.Unanswered() { // never certain, since a test may look at its servers directly
 		all = append(all, gap{text: "no server has ever sent anything to a client"})
 	}
+	for _, request := range b.Evidence.Unused() {
+		g, essential := essentialGap(request)
+		if essential && !f.General {
+			g.certain = t.Runs > 0 // a single run that a user has asked for covers nothing
+			all = append(all, g)
+		}
+	}
 	for _, item := range b.Evidence.Items {
 		if item.Ending() != "" && item.Count == 0 {
 			all = append(all, f.durabilityGap(item.Ending()))
@@ -98,6 +105,20 @@ func (f *Facts) gaps() []gap {
 		})
 	}
 	return all
+}
+
+// essentialGap returns the gap for a request that no run has used, if the test does not do what it says without that. For
+// other requests, see [Facts.Unused].
+func essentialGap(request evidence.Request) (g gap, essential bool) {
+	switch request.Field {
+	case evidence.SetupCheck:
+		g.text = "nothing has judged the answers that the clients got"
+		g.advice = `Give the Setup a Check, such as scenarios.Linearizable(w, "register"), or assert something with Always`
+	case evidence.MessageKind:
+		g.text = "no message of the kind " + request.Name + " was sent, although the test names it"
+		g.advice = "See whether that is the name of its type, without the package; or let clients do more, or run more seeds"
+	}
+	return g, g.text != ""
 }
 
 // durabilityGap is for a service of which no thing was put to the test by the ending that it promises to survive.

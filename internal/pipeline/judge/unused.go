@@ -41,6 +41,10 @@ func (f *Facts) Unused() []string {
 	var fields []evidence.Field
 	names := make(map[evidence.Field][]string)
 	for _, request := range f.Basis.Evidence.Unused() {
+		_, essential := essentialGap(request)
+		if essential {
+			continue
+		}
 		fields = append(fields, request.Field)
 		names[request.Field] = append(names[request.Field], request.Name)
 	}

@@ -81,7 +81,7 @@ func TestObservingKeepsARunWithAnAimedCrash(t *testing.T) {
 
 func TestFailureWithAnAnswerBetweenAWriteAndItsCrashHasAList(t *testing.T) {
 	s := lateSyncScenario()
-	plan := aimedPlan(faults.Place{Operation: "write", Then: "crash", After: true, Strike: true})
+	plan := aimedPlan(faults.Place{Operation: "sync", Then: "crash", Strike: true})
 	failed := run(t, s, scenarios.Config{Plan: plan})
 	if failed.Verdict != checkers.Violated {
 		t.Fatalf("the plan %s", failed.Verdict)

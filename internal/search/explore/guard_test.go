@@ -1,7 +1,7 @@
 package explore_test
 
 import (
-	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -23,29 +23,14 @@ func careless() *scenarios.Scenario {
 	})
 }
 
-func TestOnlyTheFirstRunsOfASearchAreGuarded(t *testing.T) {
-	const from, last = 100, 100 + explore.GuardedRuns - 1
-	whole := explore.Hunt{Scenario: careless(), From: from, Seeds: 2 * explore.GuardedRuns, KeepGoing: true}
-	var all []uint64
-	for seed := uint64(from); seed <= last; seed++ {
-		all = append(all, seed)
+func TestEveryRunOfASearchIsGuarded(t *testing.T) {
+	const seeds = 100
+	failures := run(t, explore.Hunt{Scenario: careless(), Seeds: seeds, KeepGoing: true}).Failures
+	if len(failures) != seeds {
+		t.Fatalf("%d of %d seeds fail", len(failures), seeds)
 	}
-	for _, c := range []struct {
-		name string
-		hunt explore.Hunt
-		want []uint64
-	}{
-		{"by default", whole, all},
-		{"after most of them", whole.After(explore.GuardedRuns - 2), []uint64{last - 1, last}},
-		{"after all of them", whole.After(explore.GuardedRuns), nil},
-		{"after two parts", whole.After(explore.GuardedRuns).After(1), nil},
-	} {
-		var got []uint64
-		for _, f := range run(t, c.hunt).Failures {
-			got = append(got, f.Seed)
-		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s: the seeds %v fail, want %v", c.name, got, c.want)
-		}
+	last := failures[seeds-1].Violations[0].Message
+	if !strings.Contains(last, "changed after it was sent, by client") {
+		t.Errorf("the last failure does not say who has changed the message: %s", last)
 	}
 }
