@@ -79,7 +79,7 @@ func TestCorrectCodeHoldsAndKeepsItsRuns(t *testing.T) {
 func TestFailureOfASeedIsThatOfItsPlan(t *testing.T) {
 	s := toy(bug{noChecksum: true}, allRules)
 	failures := 0
-	for seed := range uint64(100) {
+	for seed := range uint64(200) {
 		searched := run(t, s, scenarios.Config{Seed: seed, Mixed: true})
 		if searched.Verdict != checkers.Violated {
 			continue
