@@ -28,6 +28,7 @@ type Config struct {
 	Monitor    *sim.Monitor      // observes the run, if not nil
 
 	// Sweep, if it is not 0, fills [Result.Places], with plans for up to this number of passes of each code location.
+	// It changes no run of nodes or machines. A program may make its system calls in another order, which is as possible.
 	Sweep int
 
 	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of

@@ -139,7 +139,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 			f.ownClient(func(*scenarios.Client, error) {})
 			f.Check = scenarios.Linearizable(f.w, "register")
 		}, noHistory},
-		{"no check", func(f *firstTest) { f.Check = nil }, `^holds.*not tested: \[the answers of the store`},
+		{"no check", func(f *firstTest) { f.Check = nil }, `^unknown nothing has judged the answers`},
 		{"a check that checks nothing", func(f *firstTest) { f.Check = holds }, `^holds.*does not say what it has examined`},
 		{"a check of an empty list", func(f *firstTest) {
 			f.Check = func() (checkers.Verdict, []checkers.Violation) {

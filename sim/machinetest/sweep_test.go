@@ -89,3 +89,24 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 		})
 	}
 }
+
+func TestWatchingForASweepChangesNoRunOfAMachine(t *testing.T) {
+	scenario := scenarios.New("counter", func(w *sim.World) scenarios.Setup {
+		w.Machine("counter", counter.Main)
+		ask := func(c *scenarios.Client) { c.Each(func(int) { c.Run(func() { askCounter() }) }) }
+		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Operations: 20, Client: ask}}
+	})
+	for seed := range uint64(30) {
+		var hashes [2]sim.Hash
+		for sweep := range hashes {
+			result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true, Sweep: sweep})
+			if err != nil {
+				t.Fatal(err)
+			}
+			hashes[sweep] = result.Hash
+		}
+		if hashes[0] != hashes[1] {
+			t.Errorf("seed %d: the hash is %v, but %v when the run is watched", seed, hashes[0], hashes[1])
+		}
+	}
+}
