@@ -194,14 +194,28 @@ func (s *series) buildWithoutC(r *Result) (*Result, error) {
 	return s.again()
 }
 
-// refusesSecondNodes reports whether an invariant has found that it can't start second nodes safely.
+// refusesSecondNodes reports whether an invariant has found that it can't start second nodes safely, or whether those may
+// have caused another violation, by changing variables of the test.
 func (s *series) refusesSecondNodes(r *Result) bool {
-	return friend.Of(r.World).RefusesSecondNodes() && !s.latest.around.NoSecondNodes
+	w, around := friend.Of(r.World), &s.latest.around
+	failsOtherwise := r.Verdict == checkers.Violated && r.Violations[0].Checker != "invariant"
+	suspected := failsOtherwise && w.StartedSecondNodes() && around.Checks != surroundings.Thorough
+	return (w.RefusesSecondNodes() || suspected) && !around.NoSecondNodes
 }
 
-func (s *series) dropSecondNodes(*Result) (*Result, error) {
+func (s *series) dropSecondNodes(first *Result) (*Result, error) {
 	s.latest.around.NoSecondNodes = true
-	return s.again()
+	without, err := s.again()
+	if err != nil || !failsOnlyOnce(first, without) {
+		return without, err
+	}
+
+	// The second nodes explain the failure only if it comes back with them.
+	with, err := s.aside(first.attempt, 0)
+	if err == nil && failsOnlyOnce(first, with) {
+		setNotRepeatable(without, first, dependsOnOutside)
+	}
+	return without, err
 }
 
 // failsQuickCheck reports whether the guard of messages or an invariant has found something in passing.
@@ -211,6 +225,9 @@ func (s *series) failsQuickCheck(r *Result) bool {
 
 func (s *series) checkThoroughly(quick *Result) (*Result, error) {
 	s.latest.around.Checks = surroundings.Thorough
+	if friend.Of(quick.World).NeedsThoroughGuard() {
+		s.latest.config.Guard = true
+	}
 	again, err := s.again()
 	if err == nil && failsOnlyOnce(quick, again) {
 		setNotRepeatable(again, quick, dependsOnOutside)
