@@ -13,7 +13,6 @@ import (
 // the handler: if they plan a crash for now, it is interrupted. The first call must precede the run.
 func (w friendWorld) AtPasses(f func(*friend.Pass)) (cancel func()) {
 	w.WatchDisks()
-	w.sweeps = true
 	return w.AtMessages(f)
 }
 
@@ -44,14 +43,7 @@ type passing struct {
 // passNamed announces a message or a point.
 func (a *actor) passNamed(server *actor, operation, name, kind string, peer NodeID) *friend.Pass {
 	w := a.world
-	return a.announce(server, friend.Pass{
-		Operation: operation, Name: name, Kind: kind, Peer: int(peer), Where: w.passing.byName, OnlyNoted: w.onlyObserverWatches(),
-	})
-}
-
-// onlyObserverWatches reports whether messages and points would not be announced if nobody observed the steps.
-func (w *World) onlyObserverWatches() bool {
-	return w.steps != nil && w.steps.list.Observe && len(w.watchers) == 1 && !w.sweeps
+	return a.announce(server, friend.Pass{Operation: operation, Name: name, Kind: kind, Peer: int(peer), Where: w.passing.byName})
 }
 
 // announce tells the watchers of an operation that a is about to make, of its own or for another server. It fills in
@@ -61,16 +53,18 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	if server.client != 0 || w.handling != a {
 		return nil
 	}
-	a.crashAtPass(&operation) // after an earlier one
 	p := &w.passing.Pass
 	*p = operation
 	p.Node, p.Now = int(server.id), a.localNow()
 	p.Step, p.Cause, p.CauseKind = w.counts.Events, w.handled, w.handledKind
 	p.Periodic = w.inPeriodicTimer()
+	planned := a.crashAt
 	for _, f := range w.watchers {
 		(*f)(p)
 	}
-	a.crashAtPass(p)
+	if a.crashAt != planned { // a watcher that only looks must not change the run
+		a.crashIfDue()
+	}
 	if len(p.Done) == 0 && p.Fate == (friend.Fate{}) {
 		return nil
 	}
@@ -81,13 +75,6 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 func (a *actor) passed(p *friend.Pass) {
 	if p != nil {
 		a.finish(p)
-		a.crashAtPass(p)
-	}
-}
-
-// crashAtPass interrupts the handler at an operation, if a crash is planned for now.
-func (a *actor) crashAtPass(p *friend.Pass) {
-	if !p.OnlyNoted {
 		a.crashIfDue()
 	}
 }

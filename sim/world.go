@@ -112,7 +112,6 @@ type World struct {
 	unwatch        func() bool           // stops watching Options.Context
 	afterEach      []func()              // added by AfterEach
 	watchers       []*func(*friend.Pass) // added by AtPasses
-	sweeps         bool                  // AtPasses has been called
 	lastEvent      uint64                // the value of Counts.Events when they were last called
 	tallied        tallies
 	fullGrace      bool              // see KeepGracePeriods

@@ -48,10 +48,6 @@ type Pass struct {
 	// Answers says that a "send" goes to a client.
 	Answers bool
 
-	// OnlyNoted says that the operation is announced only because the steps of the run are observed. No crash interrupts
-	// it then, since none does in the same run without an observer.
-	OnlyNoted bool
-
 	// Where returns the place of the operation. In is the type of a message, the name of a point, or the innermost
 	// functions of the caller, and stays the same when lines of the code move. Exact differs for any two call stacks,
 	// and between writes to one sector and to several. Where can be called only until the operation begins.
