@@ -107,11 +107,10 @@ func (r friendResult) Rested() time.Duration { return r.rest.lasted }
 
 // clientsFinished is [sim.World.ClientsFinished], apart from a client that waits for the rest.
 func (r *run) clientsFinished() bool {
-	w := r.world
-	if r.rest.waiter == 0 || r.rest.over {
-		return w.ClientsFinished()
-	}
-	return !slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool { return id != r.rest.waiter && !w.Finished(id) })
+	w := friend.Of(r.world)
+	return !slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool {
+		return w.Awaits(id) && (id != r.rest.waiter || r.rest.over)
+	})
 }
 
 // comeToRest runs the rest, if the run has one, and then the client that has waited for it.
