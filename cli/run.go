@@ -9,7 +9,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/search/explore"
 )
 
 func (a *app) runCommand() *cobra.Command {
@@ -41,8 +40,6 @@ may be another run.`,
 				return fmt.Errorf("--hash %s: %w", hash, err)
 			}
 			config.Seed, config.Record = seed, outputs.needTrace()
-			hunt := explore.Hunt{Scenario: scenario} // this command must repeat the failures of its first runs
-			config.Guard = hunt.GuardsFirst()
 			began := time.Now()
 			result, err := executor.Run(c.Context(), scenario, config)
 			if err != nil {

@@ -201,7 +201,7 @@ func (h *hunt) rangeSize(ctx context.Context, runs explore.Hunt) uint64 {
 	const wanted, most = 100, 20_000                                  // ranges of a hunt
 	ctx, stop := context.WithTimeout(ctx, measured)
 	defer stop()
-	runs.KeepGoing, runs.Workers, runs.Unguarded = true, 1, true
+	runs.KeepGoing, runs.Workers = true, 1
 	rate := 0.0
 	if report, err := h.runHere(ctx, runs); err == nil {
 		rate = report.RunsPerSecond()

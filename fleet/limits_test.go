@@ -242,7 +242,7 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 	c := embedded(t).(*client)
 	s := failing(checkers.Violation{Checker: "known"})
 	hunts := []explore.Hunt{
-		{}, {Ignore: regexp.MustCompile("known")}, {Guarded: 1}, {From: 1}, {Strategy: "any"},
+		{}, {Ignore: regexp.MustCompile("known")}, {From: 1}, {Strategy: "any"},
 		{Domains: []string{"network"}}, {Config: scenarios.Config{Plan: faults.Plan{}}},
 		{Config: scenarios.Config{Plan: largePlan}}, {Config: scenarios.Config{Guard: true}},
 		{Config: scenarios.Config{EventLimit: 1000}},

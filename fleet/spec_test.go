@@ -34,7 +34,6 @@ func TestAnyHuntReachesAWorker(t *testing.T) {
 			},
 			Strategy: rapid.SampledFrom([]string{"", "swarm", "any"}).Draw(rt, "strategy"),
 			From:     rapid.Uint64Max(1<<63).Draw(rt, "from"),
-			Guarded:  rapid.Uint64().Draw(rt, "guarded"),
 			Ignore:   rapid.SampledFrom([]string{"", `<"a">|b`}).Draw(rt, "ignore"),
 		}
 		h, err := explore.HuntOf(want, known)

@@ -81,9 +81,8 @@ func (p *property) probe(f testing.TB) {
 			return
 		}
 		facts = r.Facts()
-		// Inputs that are generated have no guard. Real code needs none, and its runs are costly.
-		guardedAll := r.Runs >= explore.GuardedRuns || p.realCode.Load()
-		if facts.Settled() && guardedAll {
+		const fewest = 20 // of those runs that are cheap, which may well find a bug before the inputs do
+		if facts.Settled() && (r.Runs >= fewest || p.realCode.Load()) {
 			stop()
 		}
 	}

@@ -19,7 +19,6 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -102,7 +101,7 @@ type rapidSearch struct {
 	hasNodes  bool
 	ended     bool // rapid.Check has returned, or the time is up
 	shrinking bool // a check has failed
-	aliasing  bool // it has changed a message, which only guarded runs detect
+	aliasing  bool // it has changed a message
 	failedT   bool // the property has failed t, and not rt
 	setup     diagnosis.Series
 	smallest  *scenarios.Result // the recorded run of the failure, or nil
@@ -148,18 +147,10 @@ func (s *rapidSearch) run(supervisor *executor.Supervisor) {
 	s.ended = true
 }
 
-// guards reports whether the next check detects changed messages. The first ones do, as in a hunt. A shrink has the guard
-// only if its failure needs it, since it makes runs many times slower.
-func (s *rapidSearch) guards() bool {
-	if s.shrinking {
-		return s.aliasing
-	}
-	return s.tally.Runs < explore.GuardedRuns
-}
-
 // runCheck calls the property with a new world.
 func (s *rapidSearch) runCheck(rt *rapid.T, supervisor *executor.Supervisor, source *rapidSource, record bool) {
-	supervisor.Run(source, record, s.guards(), func(w *sim.World) {
+	// Only the report needs to know who has changed a message, and finding out makes a run many times slower.
+	supervisor.Run(source, record, record && s.aliasing, func(w *sim.World) {
 		defer s.finish(rt, w, source)
 		defer hookPlans(rt, w, func(drawn drawnPlan) faults.Plan {
 			s.lacksOperator = s.lacksOperator || drawn.lacksActions

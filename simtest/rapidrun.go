@@ -103,8 +103,6 @@ func (s *drawnSearch) check(rt *rapid.T) {
 	if s.t.Failed() { // rapid is making its last check, and the test can tell nothing more about the runs
 		h.Test = nil
 	}
-	// The guarded runs are spread over as many worlds.
-	h.Guarded, h.Unguarded = 1, s.held >= explore.GuardedRuns
 	draws, failedBefore := drawsOf(rt), s.t.Failed()
 	report, err := h.Run(s.t.Context())
 	switch { // Rapid could shrink neither.

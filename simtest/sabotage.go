@@ -21,7 +21,6 @@ func (p *property) sabotage(t *testing.T, h explore.Hunt) {
 	}
 	ctx, stop := p.huntContext(t, 0)
 	defer stop()
-	h.Unguarded = true // the first hunt has looked for changed messages
 	for _, kind := range p.settings.sabotage {
 		h.Sabotage = kind
 		report, err := h.Run(ctx)

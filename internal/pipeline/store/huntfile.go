@@ -30,7 +30,6 @@ type HuntSpec struct {
 	Depth           int      `json:"depth,omitempty"`
 	Domains         []string `json:"domains,omitempty"`
 	From            uint64   `json:"from"`
-	Guarded         uint64   `json:"guarded,omitempty"`
 	Ignore          string   `json:"ignore,omitempty"`
 }
 

@@ -18,14 +18,13 @@ func (h *Hunt) Define() store.HuntSpec {
 	}
 	return store.HuntSpec{
 		RunSpec:  runspec.Of(h.Scenario.ID, h.Config),
-		Strategy: h.Strategy, Depth: h.Depth, Domains: h.Domains, From: h.From, Guarded: h.Guarded, Ignore: ignore,
+		Strategy: h.Strategy, Depth: h.Depth, Domains: h.Domains, From: h.From, Ignore: ignore,
 	}
 }
 
 // HuntOf returns the hunt with a description, for one of the known scenarios.
 func HuntOf(s store.HuntSpec, known []*scenarios.Scenario) (h Hunt, err error) {
-	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From,
-		Guarded: s.Guarded, isPart: true}
+	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From, isPart: true}
 	if s.Ignore != "" {
 		if h.Ignore, err = regexp.Compile(s.Ignore); err != nil {
 			return h, fmt.Errorf("ignore: %w", err)

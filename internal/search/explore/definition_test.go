@@ -25,13 +25,12 @@ func drawHuntSpec(t *rapid.T) store.HuntSpec {
 		Depth:    rapid.IntRange(0, 3).Draw(t, "depth"),
 		Domains:  rapid.SampledFrom([][]string{nil, {"crash"}}).Draw(t, "domains"),
 		From:     rapid.Uint64Max(1<<63).Draw(t, "from"),
-		Guarded:  rapid.Uint64Max(3).Draw(t, "guarded"),
 		Ignore:   rapid.SampledFrom([]string{"", "aliasing", `<"a">`}).Draw(t, "ignore"),
 	}
 }
 
 // A new field of a run or a hunt must become part of its description, or be listed here as one that changes no result.
-// Sabotage and Unguarded do, but such a hunt is never saved or shared. The hunt that is made from a description has isPart.
+// Sabotage does, but such a hunt is never saved or shared. The hunt that is made from a description has isPart.
 func TestSpecsHaveEveryField(t *testing.T) {
 	for _, c := range []struct {
 		of, spec reflect.Type
@@ -41,7 +40,7 @@ func TestSpecsHaveEveryField(t *testing.T) {
 			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
-				"Test resumable Unguarded"},
+				"Test resumable"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {

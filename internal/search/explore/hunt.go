@@ -19,10 +19,6 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// GuardedRuns is how many first runs of a search detect messages that are changed after they were sent. A guarded run takes
-// many times longer, and nearly every one detects such a bug.
-const GuardedRuns = 20
-
 // A Hunt runs a scenario many times and looks for failures.
 type Hunt struct {
 	Scenario   *scenarios.Scenario
@@ -36,8 +32,6 @@ type Hunt struct {
 	Workers    int              // concurrent runs; 0 means one per core
 	KeepGoing  bool             // continue after the first failure
 	Ignore     *regexp.Regexp   // go on after failures whose violations all match: as "CHECKER: MESSAGE"; nil ignores none
-	Guarded    uint64           // number of first runs with [scenarios.Config.Guard]; 0 means [GuardedRuns]
-	Unguarded  bool             // no run has it, as when earlier runs have had it
 	StuckAfter time.Duration    // as [executor.Executor.StuckAfter]
 	Sabotage   sabotage.Kind    // as [executor.Executor.Sabotage]
 
@@ -81,22 +75,8 @@ func (h Hunt) Run(ctx context.Context) (*Report, error) {
 // After returns the rest of a hunt whose first runs are made elsewhere, or have been. It leaves Seeds as it is.
 func (h Hunt) After(runs uint64) Hunt {
 	h.From += runs
-	h.Guarded = h.guarded() - min(h.guarded(), runs)
-	h.Unguarded = h.Guarded == 0
 	return h
 }
-
-// guarded returns the number of first runs that have the guard.
-func (h *Hunt) guarded() uint64 {
-	// The bundled scenarios have a test for that, and their guarded runs would take as long as hundreds of others.
-	if h.Unguarded || h.general() {
-		return 0
-	}
-	return cmp.Or(h.Guarded, GuardedRuns)
-}
-
-// GuardsFirst reports whether the first run of the hunt has the guard.
-func (h *Hunt) GuardsFirst() bool { return h.guarded() > 0 }
 
 // general reports whether the scenario is one of this module that is meant to be run with any parameters.
 func (h *Hunt) general() bool { return friend.Of(h.Scenario).General() }
@@ -187,7 +167,6 @@ func (h *Hunt) countPending(pool *executor.Pool, report *Report) error {
 		if judge.Known(h.Ignore, o.Violations) {
 			continue
 		}
-		h.dropGuard(o)
 		report.add(o)
 		report.Failures[len(report.Failures)-1].AfterRuns = inOrder + uint64(ahead) + 1
 		report.Interrupted = false
@@ -220,12 +199,10 @@ func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *execu
 // wants reports whether the hunt has a run with this number, counted from 0.
 func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.Seeds }
 
-// limited yields those runs of a generation that the hunt wants, and guards its first ones. Number is that of the
-// generation's first run.
+// limited yields those runs of a generation that the hunt wants. Number is that of the generation's first run.
 func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
 	return func(yield func(scenarios.Config) bool) {
 		for config := range generation {
-			config.Guard = config.Guard || number < h.guarded()
 			number++
 			if !yield(config) || !h.wants(number) {
 				return
@@ -236,9 +213,6 @@ func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) ite
 
 // count gives the next outcome to the report and the search.
 func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search) {
-	if report.Runs < h.guarded() {
-		h.dropGuard(o)
-	}
 	report.add(o)
 	search.Learn(o)
 	report.Sweep = strategy.CoverageOf(search)
@@ -248,12 +222,6 @@ func (h *Hunt) count(o *executor.Outcome, report *Report, search strategy.Search
 	if h.Progress != nil {
 		h.Progress(report)
 	}
-}
-
-// dropGuard takes the guard of the first runs from an outcome. It makes runs many times slower, so a failure keeps it only
-// if it is what has found the violation.
-func (h *Hunt) dropGuard(o *executor.Outcome) {
-	o.Config.Guard = h.Config.Guard || len(o.Violations) > 0 && o.Violations[0].Guarded()
 }
 
 // endsAt reports whether an outcome that has been counted is the last one.

@@ -96,7 +96,8 @@ func (r *Report) add(o *executor.Outcome) {
 	}
 	r.Tally.Add(&o.Tally)
 	took := o.Took
-	if r.Runs <= GuardedRuns { // they may have waited for a build too
+	const firstRuns = 20
+	if r.Runs <= firstRuns { // they may have waited for a build
 		took = 0
 	}
 	r.costs.Add(o.Config.Seed, o.Counts.Events, took)
