@@ -39,8 +39,7 @@ func (s *drawnSearch) runSaved() (goesOn bool) {
 	return true
 }
 
-// rerunDrawn is [property.rerun] for a test whose world is drawn. That a file can no longer be run is only a note, which it
-// gives by itself: the test may just have stopped drawing that world.
+// rerunDrawn is [property.rerun] for a test whose world is drawn.
 func (p *property) rerunDrawn(t *testing.T, file, command string) (fails bool, stale string) {
 	t.Helper()
 	repro, err := store.OpenRepro(file)
@@ -61,9 +60,6 @@ func (p *property) rerunDrawn(t *testing.T, file, command string) (fails bool, s
 	}
 	if fails && len(best.draws) > 0 {
 		t.Log("Its world was drawn with " + describeDraws(best.draws))
-	}
-	if stale != "" {
-		p.note(t, "not tested: "+stale)
 	}
 	return fails, stale
 }

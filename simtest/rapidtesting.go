@@ -3,7 +3,6 @@ package simtest
 import (
 	"flag"
 	"fmt"
-	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
@@ -13,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/scenarios"
@@ -83,17 +81,13 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
 	}
 }
 
-// noteUnrunFiles says that the repro files of a test are not run by [Rapid]. They remain from a time when the test called
-// [Run] or [RapidRun], unless it still does.
+// noteUnrunFiles fails a test at its end if it has repro files, which [Rapid] can't run. They remain from a time when the
+// test called [Run] or [RapidRun], unless it still does.
 func (p *property) noteUnrunFiles(t *testing.T) {
 	t.Helper()
 	watchSubtests(t)
-	files := saved(t)
-	_, wereRun := staleByTest.Load(t)
-	if len(files) == 0 || wereRun {
-		return
+	for _, file := range saved(t) {
+		staleFilesOf(t).note(file, staleMessage(file, "can't be run by simtest.Rapid, since a property has no Setup. "+
+			"To keep it tested, call simtest.Run first, with the world in which it was found."))
 	}
-	p.note(t, fmt.Sprintf("not tested by simtest.Rapid: %s in %s, since a property has no Setup that could run a repro file. "+
-		"To keep such a file tested, call simtest.Run first, with the world in which it was found",
-		prose.Count(len(files), "saved failure"), userPath(filepath.Dir(files[0]))))
 }

@@ -78,9 +78,7 @@ func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut i
 			} else {
 				still, stale = p.rerun(t, file, testCommand(t.Name()))
 			}
-			if p.draw == nil || stale == "" {
-				pending.note(file, stale)
-			}
+			pending.note(file, stale)
 			if stale != "" {
 				t.Skip("it does not apply to this world")
 			}
