@@ -239,8 +239,7 @@ func takeBytes(bytes *[]byte, n uint64) uint64 {
 
 // config returns the configuration of the run of an input.
 func (in fuzzInput) config() scenarios.Config {
-	// The guard would leave the fuzzer a fraction of its runs. The seeds before the inputs have had it.
-	return scenarios.Config{Source: newByteSource(in), Mixed: true, Guard: !fuzzing()}
+	return scenarios.Config{Source: newByteSource(in), Mixed: true}
 }
 
 // withoutBytes returns a configuration that repeats the run of an input, and that can be shrunk and saved.
