@@ -15,13 +15,17 @@ type staleBytes struct {
 	bytes  []byte
 }
 
+// isDirty reports whether a write has data that no writeback has dealt with.
+func (w *unsyncedWrite) isDirty() bool { return !w.durable && !w.dropped && !w.clean && !w.truncate }
+
 // drop marks the data that a failed sync of the bytes [from, to) has not written, among the first writes of the file.
 func (n *Inode) drop(s *subject, writes, from, to int) {
 	d, now := n.disk, n.disk.now()
 	n.failures++
+	d.failures++
 	n.expire(now)
 	dirty := func(w *unsyncedWrite) bool {
-		return w.serial < writes && !w.durable && !w.dropped && !w.clean && !w.truncate && w.within(from, to)
+		return w.serial < writes && w.isDirty() && w.within(from, to)
 	}
 	var pages extents
 	count := 0

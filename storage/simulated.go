@@ -42,6 +42,7 @@ type Simulated struct {
 	opened     bool         // Open has been called
 	damaged    bool         // see [vfs.Disk]
 	corrupt    bool         // see Corrupt
+	failures   int          // the sum of those of all inodes
 	lostSector bool         // a sector has become unreadable at some time
 	subjects   map[string]*subject
 	order      *uint64 // see [vfs.Disk]; nil until it is drawn

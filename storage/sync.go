@@ -1,6 +1,9 @@
 package storage
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // Sync makes the contents and attributes of a file durable, or the names in a directory, as fsync does. If it returns
 // an error, the bytes written since the last successful Sync may be lost in a crash, even if a later Sync succeeds.
@@ -61,6 +64,20 @@ func (d *Simulated) syncData(n *Inode, s *subject, from, to int) (ignored bool, 
 	}
 	d.report("sync", s.name, 0, err)
 	return ignored, err
+}
+
+// awaitFlush implements [vfs.Inode]. Unlike a sync, it does not use the device if no page is dirty.
+func (n *Inode) awaitFlush(from, to int) {
+	d, s := n.disk, n.subject()
+	n.collect(from, to)
+	from, to = n.splitAround(from, to)
+	dirty := func(w unsyncedWrite) bool { return w.isDirty() && w.within(from, to) }
+	if slices.ContainsFunc(n.pending, dirty) && s.sync.Occurs(d.conditions.SyncFailure) {
+		n.drop(s, n.writes, from, to)
+		d.report("sync", s.name, 0, ErrIO)
+		return
+	}
+	n.flush(from, to)
 }
 
 // writeOut implements [vfs.Inode].

@@ -38,6 +38,7 @@ func (d *vfsDisk) Kill()                             { d.inherited = d.changes }
 func (d *vfsDisk) Run()                              { (*Simulated)(d).run() }
 func (d *vfsDisk) Overdrawn() bool                   { return (*Simulated)(d).takeOverdraft() }
 func (d *vfsDisk) LostSector() bool                  { return d.lostSector }
+func (d *vfsDisk) Failures() int                     { return d.failures }
 func (d *vfsDisk) Space() (size, free vfs.Space)     { return (*Simulated)(d).space() }
 
 func (d *vfsDisk) Used() vfs.Space {
@@ -79,6 +80,8 @@ func (n *vfsInode) Punch(from, to int64, keep bool) error {
 }
 
 func (n *vfsInode) Flush(from, to int64) { (*Inode)(n).flush(bounded(from), bounded(to)) }
+
+func (n *vfsInode) AwaitFlush(from, to int64) { (*Inode)(n).awaitFlush(bounded(from), bounded(to)) }
 
 func (n *vfsInode) WriteOut(from, to int64) { (*Inode)(n).writeOut(bounded(from), bounded(to)) }
 

@@ -73,6 +73,8 @@ type Disk interface {
 	Overdrawn() bool
 	// LostSector reports whether a sector has become unreadable at some time.
 	LostSector() bool
+	// Failures returns how many syncs of the data of any file have failed.
+	Failures() int
 	// Kill notes that the process has ended, but not the machine.
 	Kill()
 	// OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or
@@ -112,6 +114,8 @@ type Inode interface {
 	Punch(from, to int64, keep bool) error
 	// Flush begins to write the pages with some of the bytes [from, to), but does not make them durable.
 	Flush(from, to int64)
+	// AwaitFlush is like Flush, but writing the pages may fail, which counts among the Failures.
+	AwaitFlush(from, to int64)
 	// WriteOut is what a sync does that has an earlier error to report: it is like Flush, but may fail like a sync.
 	WriteOut(from, to int64)
 	// Evict drops the clean pages among the bytes [from, to) from the page cache, or some if it is only advised.

@@ -73,6 +73,15 @@ func must[T any](v T, err error) T {
 // failure returns the error of a call with another result.
 func failure[T any](_ T, err error) error { return err }
 
+// uninterrupted repeats a call that a signal has interrupted. The Go runtime sends those at any time.
+func uninterrupted(call func() error) error {
+	for {
+		if err := call(); err != unix.EINTR {
+			return err
+		}
+	}
+}
+
 func status(path string) *syscall.Stat_t { return must(os.Lstat(path)).Sys().(*syscall.Stat_t) }
 
 // beRoot returns a function that gives the process the IDs back that it has now.
@@ -160,6 +169,11 @@ func direct(see see) {
 	defer unix.Munmap(page)
 	see("aligned", failure(f.WriteAt(page, 0)), failure(f.ReadAt(page, 0)))
 	see("not aligned", failure(f.WriteAt(page[:100], 0)), failure(f.WriteAt(page, 7)), failure(f.ReadAt(page[:100], 3)))
+	odd := page[1:513]
+	see("odd memory", failure(f.WriteAt(odd, 0)), failure(f.ReadAt(odd, 0)), failure(f.ReadAt(odd, 4096)))
+	for _, pieces := range [][][]byte{{page[:512], page[1024:1536]}, {page[:512], odd}, {page[:1], page[512:1023]}} {
+		see("pieces", failure(unix.Pwritev(int(f.Fd()), pieces, 0)), failure(unix.Preadv(int(f.Fd()), pieces, 0)))
+	}
 }
 
 func copies(see see) {
@@ -185,7 +199,9 @@ func process(see see) {
 	see("usage", unix.Getrusage(unix.RUSAGE_SELF, &usage), usage.Maxrss > 0, unix.Getrusage(9, &usage))
 	see("times", failure(unix.Times(new(unix.Tms))), unix.ClockGetres(unix.CLOCK_MONOTONIC, new(unix.Timespec)))
 	see("priority", failure(unix.Getpriority(unix.PRIO_PROCESS, 0)), failure(unix.Getpriority(9, 0)))
-	see("sleep", unix.ClockNanosleep(unix.CLOCK_REALTIME, unix.TIMER_ABSTIME, &unix.Timespec{Sec: 1}, nil))
+	see("sleep", uninterrupted(func() error {
+		return unix.ClockNanosleep(unix.CLOCK_REALTIME, unix.TIMER_ABSTIME, &unix.Timespec{Sec: 1}, nil)
+	}))
 	see("children", failure(unix.Wait4(-1, nil, unix.WNOHANG, nil)))
 	see("prctl", unix.Prctl(9999, 0, 0, 0, 0), unix.Prctl(unix.PR_SET_DUMPABLE, 5, 0, 0, 0))
 	see("user", must(user.Current()).HomeDir, must(user.Lookup("nobody")).Uid)

@@ -153,8 +153,10 @@ func nilPointers(see see) {
 		{unix.SYS_UTIMENSAT, f}, {unix.SYS_RT_SIGACTION, 10, 0, 0, 8}, {unix.SYS_SENDFILE, s, f, 0, 1},
 		{unix.SYS_PSELECT6, 9, 0, 0, 0, vector + 2000},
 	} {
-		_, _, errno := unix.Syscall6(c[0], c[1], c[2], c[3], c[4], c[5], c[6])
-		see("call", c[0], errno)
+		see("call", c[0], uninterrupted(func() error {
+			_, _, errno := unix.Syscall6(c[0], c[1], c[2], c[3], c[4], c[5], c[6])
+			return errno
+		}))
 	}
 	see("nothing is lost", must(unix.Read(pair[0], make([]byte, 9))), string(must(os.ReadFile("f"))))
 

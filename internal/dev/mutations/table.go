@@ -153,7 +153,7 @@ var table = []mutation{
 	},
 	{
 		"fsync-error-repeats", "internal/guest/linux/sync.go",
-		"f.failures, err = node.Failures(), storage.ErrIO", "err = storage.ErrIO",
+		"\tf.failures = failures\n", "",
 		[]tests{{"internal/guest/linux", ""}},
 	},
 	{

@@ -67,6 +67,38 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 	}
 }
 
+func TestEachCallThatWaitsReportsAFailedWritebackOnce(t *testing.T) {
+	const failed, succeeded = "input/output error", "0"
+	host := newDiskHost(choice.Seed(1))
+	s := &script{call: simulated(host), names: map[string]int{}}
+	expect := func(line, want string) {
+		t.Helper()
+		if got := s.run(line); got != want {
+			t.Errorf("%s: got %q, want %q", line, got, want)
+		}
+	}
+	for _, name := range []string{"f", "before", "after", "write"} {
+		s.run(name + " = openat AT f O_RDWR|O_CREAT 0644")
+	}
+	s.run("d = openat AT . O_RDONLY 0")
+
+	host.disk.SetConditions(storage.Conditions{SyncFailure: choice.Always})
+	expect("syncrange f 0 0 7", succeeded) // there is nothing to write
+	s.run(`write f "contents"`)
+	expect("syncrange f 0 0 7", failed)
+	host.disk.SetConditions(storage.Conditions{})
+	expect("fsync f", succeeded)
+
+	expect("syncrange before 0 0 1", failed)
+	expect("fsync before", succeeded)
+	expect("syncrange after 0 0 4", failed)
+	expect("fsync after", succeeded)
+	expect("syncrange write 0 0 2", succeeded)
+	expect("fsync write", failed)
+	expect("syncfs d", failed)
+	expect("syncfs d", succeeded)
+}
+
 func TestAFullDiskHasTheSpaceThatWasReserved(t *testing.T) {
 	host := newDiskHost(choice.Zero{})
 	s := &script{call: simulated(host), names: map[string]int{}}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"math"
+	"slices"
 	"syscall"
 
 	"seedbed.example/internal/base/friend"
@@ -14,11 +15,12 @@ import (
 
 // A file is an open file or directory of the disk.
 type file struct {
-	kernel   *Kernel
-	node     *storage.Inode
-	position int64
-	failures int      // of the node's syncs, that it knows of
-	names    []string // of a directory, as they were when the program began to read it
+	kernel       *Kernel
+	node         *storage.Inode
+	position     int64
+	failures     int      // of the node's syncs, that it knows of
+	diskFailures int      // the same for all files of the disk
+	names        []string // of a directory, as they were when the program began to read it
 }
 
 // largestFile is the largest size of a file, that of ext4.
@@ -80,10 +82,28 @@ func (d *descriptor) writable() bool {
 	return d.flags&syscall.O_ACCMODE != syscall.O_RDONLY && d.flags&pathOnly == 0
 }
 
+// sector is the alignment that O_DIRECT needs.
+const sector = 512
+
 // misaligned reports whether O_DIRECT forbids a transfer.
 func (d *descriptor) misaligned(p []byte, offset int64) bool {
-	const sector = 512
 	return d.flags&syscall.O_DIRECT != 0 && (int64(len(p))|offset)%sector != 0
+}
+
+// direct returns the buffer for a transfer with some pieces of the caller's memory. If O_DIRECT forbids those, that is a
+// single byte, with which the transfer fails wherever Linux would look at the alignment.
+func (k *Kernel) direct(number int, p []byte, memory ...piece) []byte {
+	d := k.descriptor(number)
+	if d == nil || d.flags&syscall.O_DIRECT == 0 || len(p) == 0 {
+		return p
+	}
+	// The top of a stack is aligned, so a distance from it is as good as an address.
+	misaligned := func(m piece) bool { return (m.at.Address|uintptr(m.size))%sector != 0 }
+	_, isFile := d.object.(*file)
+	if isFile && slices.ContainsFunc(memory, misaligned) {
+		return p[:1]
+	}
+	return p
 }
 
 func (f *file) read(d *descriptor, p []byte) (int, syscall.Errno) {
@@ -193,23 +213,29 @@ var _ = register(table{
 // most is the largest number of bytes that Linux reads or writes in one call.
 const most = 0x7ffff000
 
+// buffer returns the memory of a call such as read or write, which access makes available.
+func (k *Kernel) buffer(c *Call, access func(arg, n int) []byte) []byte {
+	size := int(min(c.Args[2], most))
+	return k.direct(c.Int(0), access(1, size), piece{c.pointer(1), size})
+}
+
 func (k *Kernel) read(c *Call) (uintptr, syscall.Errno) {
-	n, errno := k.readDescriptor(c.Int(0), c.Out(1, int(min(c.Args[2], most))), 0)
+	n, errno := k.readDescriptor(c.Int(0), k.buffer(c, c.Out), 0)
 	return uintptr(n), errno
 }
 
 func (k *Kernel) write(c *Call) (uintptr, syscall.Errno) {
-	n, errno := k.writeDescriptor(c.Int(0), c.In(1, int(min(c.Args[2], most))), 0)
+	n, errno := k.writeDescriptor(c.Int(0), k.buffer(c, c.In), 0)
 	return uintptr(n), errno
 }
 
 func (k *Kernel) pread(c *Call) (uintptr, syscall.Errno) {
-	n, errno := k.readAt(c.Int(0), c.Out(1, int(min(c.Args[2], most))), int64(c.Args[3]))
+	n, errno := k.readAt(c.Int(0), k.buffer(c, c.Out), int64(c.Args[3]))
 	return uintptr(n), errno
 }
 
 func (k *Kernel) pwrite(c *Call) (uintptr, syscall.Errno) {
-	n, errno := k.writeAt(c.Int(0), c.In(1, int(min(c.Args[2], most))), int64(c.Args[3]))
+	n, errno := k.writeAt(c.Int(0), k.buffer(c, c.In), int64(c.Args[3]))
 	return uintptr(n), errno
 }
 

@@ -22,9 +22,9 @@ const (
 const kept = ^(syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC | syscall.O_NOCTTY | syscall.O_CLOEXEC)
 
 var _ = register(table{
-	"openat": partly(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
+	"openat": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
 		return k.openAt(c.Int(0), c.String(1), c.Int(2), uint32(c.Args[3]))
-	}, "`O_DIRECT` checks the alignment of offsets and lengths, but not of memory."),
+	}),
 	"mknodat": partly((*Kernel).mknodat, "FIFOs and devices fail with `EPERM`, as on a file system without them."),
 })
 
@@ -203,7 +203,8 @@ func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
 	}
 	friend.Of(node).Open()
-	return &descriptor{object: &file{kernel: k, node: node, failures: friend.Of(node).Failures()}, flags: flags}
+	f := &file{kernel: k, node: node, failures: friend.Of(node).Failures(), diskFailures: friend.Of(k.host.Disk()).Failures()}
+	return &descriptor{object: f, flags: flags}
 }
 
 // newInode returns a file without a name that belongs to the program.

@@ -79,7 +79,7 @@ func (s *socketScript) eventCommand(names []string, command string) (string, boo
 		return s.answer(n, errno), true
 	case "events":
 		events := make([]syscall.EpollEvent, 10)
-		n, errno := s.again(syscall.SYS_EPOLL_PWAIT, s.descriptor(s.next()), unsafe.Pointer(&events[0]),
+		n, errno := s.kernel.call(syscall.SYS_EPOLL_PWAIT, s.descriptor(s.next()), unsafe.Pointer(&events[0]),
 			s.number(), s.number(), 0)
 		answer := sent(n, errno)
 		for _, e := range events[:max(n, 0)] {
@@ -90,22 +90,13 @@ func (s *socketScript) eventCommand(names []string, command string) (string, boo
 	return "", false
 }
 
-// again repeats a call that a signal of the Go runtime has interrupted.
-func (s *socketScript) again(number uintptr, args ...any) (int, syscall.Errno) {
-	for {
-		if n, errno := s.kernel.call(number, args...); errno != syscall.EINTR {
-			return n, errno
-		}
-	}
-}
-
 func (s *socketScript) poll(timeout []byte) string {
 	var list []byte
 	for _, name := range s.words {
 		list = binary.NativeEndian.AppendUint32(list, uint32(s.descriptor(name)))
 		list = binary.NativeEndian.AppendUint32(list, syscall.EPOLLIN|syscall.EPOLLOUT|syscall.EPOLLRDHUP)
 	}
-	answer := sent(s.again(syscall.SYS_PPOLL, list, len(s.words), timeout, 0))
+	answer := sent(s.kernel.call(syscall.SYS_PPOLL, list, len(s.words), timeout, 0))
 	for i, name := range s.words {
 		answer += " " + name + showEvents(uint32(binary.NativeEndian.Uint16(list[8*i+6:])))
 	}
@@ -119,7 +110,7 @@ func (s *socketScript) selectReadable(timeout []byte) string {
 		set[fd/8] |= 1 << (fd % 8)
 		count = max(count, fd+1)
 	}
-	answer := sent(s.again(syscall.SYS_PSELECT6, count, set, 0, 0, timeout, 0))
+	answer := sent(s.kernel.call(syscall.SYS_PSELECT6, count, set, 0, 0, timeout, 0))
 	for _, name := range s.words {
 		if fd := s.descriptor(name); set[fd/8]>>(fd%8)&1 != 0 {
 			answer += " " + name

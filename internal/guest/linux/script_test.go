@@ -64,9 +64,14 @@ func (m *diskHost) Block(w *linux.Waiter) {
 // A caller makes system calls, of the real kernel or of a simulated one.
 type caller func(number uintptr, args [6]uintptr) (uintptr, syscall.Errno)
 
+// realKernel repeats a call that a signal has interrupted. The Go runtime sends those at any time.
 func realKernel(number uintptr, a [6]uintptr) (uintptr, syscall.Errno) {
-	r, _, errno := syscall.Syscall6(number, a[0], a[1], a[2], a[3], a[4], a[5])
-	return r, errno
+	for {
+		r, _, errno := syscall.Syscall6(number, a[0], a[1], a[2], a[3], a[4], a[5])
+		if errno != syscall.EINTR {
+			return r, errno
+		}
+	}
 }
 
 func simulated(m *diskHost) caller {

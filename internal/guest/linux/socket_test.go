@@ -33,7 +33,7 @@ type realSockets struct{}
 func (realSockets) call(number uintptr, args ...any) (int, syscall.Errno) {
 	var a [6]uintptr
 	copy(a[:], arguments(args))
-	n, _, errno := syscall.Syscall6(number, a[0], a[1], a[2], a[3], a[4], a[5])
+	n, errno := realKernel(number, a)
 	runtime.KeepAlive(args)
 	return int(n), errno
 }

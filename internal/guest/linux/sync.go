@@ -42,10 +42,17 @@ func (f *file) sync(from, to int64, all bool) (err error) {
 	default:
 		err = f.node.SyncRange(from, to)
 	}
-	if f.failures != node.Failures() {
-		f.failures, err = node.Failures(), storage.ErrIO
+	return cmp.Or(f.reportFailure(), err)
+}
+
+// reportFailure returns an error if writing the data of the file has failed since the last call.
+func (f *file) reportFailure() error {
+	failures := friend.Of(f.node).Failures()
+	if f.failures == failures {
+		return nil
 	}
-	return err
+	f.failures = failures
+	return storage.ErrIO
 }
 
 func (k *Kernel) sync(*Call) (uintptr, syscall.Errno) {
@@ -54,13 +61,22 @@ func (k *Kernel) sync(*Call) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) syncfs(c *Call) (uintptr, syscall.Errno) {
-	switch d := k.descriptor(c.Int(0)); {
-	case d == nil || d.flags&pathOnly != 0:
+	d := k.descriptor(c.Int(0))
+	if d == nil || d.flags&pathOnly != 0 {
 		return 0, syscall.EBADF
-	case d.inode() == nil: // sockets and pipes are on other file systems
+	}
+	if d.inode() == nil { // sockets and pipes are on other file systems
 		return 0, 0
 	}
-	return 0, k.syncDisk()
+	errno := k.syncDisk()
+
+	// It reports a failure to write any file, once, and whether or not a sync of that file has reported it.
+	f, isFile := d.object.(*file)
+	failures := friend.Of(k.host.Disk()).Failures()
+	if isFile && f.diskFailures != failures {
+		f.diskFailures, errno = failures, syscall.EIO
+	}
+	return 0, errno
 }
 
 // syncDisk makes the whole disk durable.
@@ -76,15 +92,26 @@ func (k *Kernel) syncDisk() syscall.Errno {
 	return failure(err)
 }
 
-// syncRange is sync_file_range, which starts to write data, but does not make it durable.
+// syncRange is sync_file_range, which starts to write data, but does not make it durable. If it waits, it reports a
+// failure as a sync does, so the next sync succeeds.
 func (k *Kernel) syncRange(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	const write, flags = 2, 7
-	offset, length := int64(c.Args[1]), int64(c.Args[2])
-	if c.Args[3]&^flags != 0 || offset < 0 || offset+length < offset {
+	const waitBefore, write, waitAfter = 1, 2, 4
+	offset, length, flags := int64(c.Args[1]), int64(c.Args[2]), c.Args[3]
+	if flags&^(waitBefore|write|waitAfter) != 0 || offset < 0 || offset+length < offset {
 		return 0, syscall.EINVAL
 	}
-	if c.Args[3]&write != 0 {
-		friend.Of(f.node).Flush(offset, offset+cmp.Or(length, math.MaxInt64-offset))
+	if flags&waitBefore != 0 && f.reportFailure() != nil {
+		return 0, syscall.EIO
+	}
+	end := offset + cmp.Or(length, math.MaxInt64-offset)
+	switch flags &^ waitBefore {
+	case write:
+		friend.Of(f.node).Flush(offset, end)
+	case write | waitAfter:
+		friend.Of(f.node).AwaitFlush(offset, end)
+	}
+	if flags&waitAfter != 0 {
+		return 0, failure(f.reportFailure())
 	}
 	return 0, 0
 }

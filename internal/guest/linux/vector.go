@@ -82,7 +82,7 @@ func readVectors(read transfer) handler {
 		if errno != 0 {
 			return 0, errno
 		}
-		p := make([]byte, v.size)
+		p := k.direct(c.Int(0), make([]byte, v.size), v.pieces...)
 		n, errno := read(k, c.Int(0), p, int64(c.Args[3]))
 		c.scatter(v, p[:n])
 		return uintptr(n), errno
@@ -96,7 +96,8 @@ func writeVectors(write transfer) handler {
 		if errno != 0 {
 			return 0, errno
 		}
-		n, errno := write(k, c.Int(0), c.gather(v), int64(c.Args[3]))
+		p := k.direct(c.Int(0), c.gather(v), v.pieces...)
+		n, errno := write(k, c.Int(0), p, int64(c.Args[3]))
 		return uintptr(n), errno
 	}
 }
