@@ -199,12 +199,12 @@ func (p *inChild) Died(d child.Death) {
 		p.world.cannotRun(fmt.Errorf("the process of %s has ended from outside of the simulation: %s", p.name, d.Text))
 	case d.Race:
 		p.world.Violate("data race", panicFunction(frames), "%s has a data race:\n%s", p.name, d.Text)
-	case p.mayPanic(d.OfRuntime):
+	case p.mayPanic(d.Text, d.OfRuntime):
 		p.excusePanic(d.Text, frames)
 		return
 	default:
 		p.world.Violate("panic", panicFunction(frames), "%s (node %v) panicked: %s\n%s%s",
-			p.name, p.id, d.Text, frames, p.printedLast())
+			p.name, p.id, panicText(d.Text), frames, p.printedLast())
 	}
 	p.stopping = notStopping // it has not stopped as it was asked to
 	p.kill()

@@ -5,8 +5,11 @@
 package sim
 
 import (
+	"flag"
 	"fmt"
+	"os"
 	"runtime"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -44,12 +47,23 @@ func (machineRunner) Block(w *linux.Waiter) {
 
 func (machineRunner) Wake(w *linux.Waiter) { machine.Wake(w.Goroutine.(machine.Goroutine)) }
 
-// forgetHost removes the variables from a machine's environment that name places of the real computer.
-func forgetHost() {
-	for _, name := range []string{"TMPDIR", "TZ", "ZONEINFO"} {
-		if _, set := syscall.Getenv(name); set {
-			_ = syscall.Unsetenv(name)
+// forgetHost gives the program the name and the environment that a binary would have on its machine.
+func (p *inProcess) forgetHost() {
+	c := p.command()
+	if c == nil {
+		c = new(Command)
+		if len(os.Args) > 1 {
+			c.Args = machine.WithoutTestFlags(os.Args)[1:]
 		}
+	}
+	os.Args = append([]string{p.name}, c.Args...)
+	flag.CommandLine.Init(p.name, flag.CommandLine.ErrorHandling())
+
+	os.Unsetenv("GODEBUG") // the runtime is not told of Clearenv
+	os.Clearenv()
+	for _, setting := range c.environment(p.name) {
+		key, value, _ := strings.Cut(setting, "=")
+		os.Setenv(key, value)
 	}
 }
 
@@ -62,7 +76,7 @@ func (p *inProcess) call(f func()) {
 	p.goroutines.Go(func() {
 		defer func() { p.left.Store(!p.done.Load()) }()
 		if first {
-			new(sync.Once).Do(forgetHost) // which has no scheduling points, so runs don't depend on what was set
+			new(sync.Once).Do(p.forgetHost) // which has no scheduling points, so runs don't depend on what was set
 		}
 		f()
 		if p.process == nil {
@@ -184,7 +198,7 @@ func (p *inProcess) Exit(code int, panicked any) {
 		switch {
 		case panicked == nil && p.process != nil:
 			p.thrown = processPanic{fmt.Sprintf("a function passed to Process.Run has called os.Exit(%d): return instead", code), callers(0)}
-		case panicked != nil && !p.mayPanic(ofRuntime):
+		case panicked != nil && !p.mayPanic(fmt.Sprint(panicked), ofRuntime):
 			p.thrown = processPanic{panicked, callers(0)}
 		case panicked != nil:
 			p.excusePanic(panicked, handlerFrames(callers(1)))

@@ -3,12 +3,8 @@
 package sim
 
 import (
-	"flag"
 	"fmt"
-	"os"
 	"slices"
-	"strings"
-	"sync"
 	"time"
 	"unsafe"
 
@@ -27,12 +23,12 @@ import (
 // made. What main does to them is not seen outside. The program ends when main returns. If it
 // exits with a nonzero code, it is started again after [Options.RestartAfter]: see [World.AwaitPrograms].
 //
-// A panic that ends the program is a violation, unless the disk has returned an error since the program
-// started, or is [storage.Simulated.Corrupt]. In these cases the program is started again. Only a corrupt disk excuses
-// an error of the runtime, such as a nil dereference. The same holds for a panic of a handler that an HTTP or gRPC
-// server recovers, whose checker is "recovered panic".
+// A panic that ends the program is a violation, unless it carries an error that the disk has returned since the program
+// started, or the disk is [storage.Simulated.Corrupt]. In these cases the program is started again. The same holds for a
+// panic of a handler that an HTTP or gRPC server recovers, whose checker is "recovered panic".
 //
-// The program has the environment and the arguments of the test, without the flags of package testing. If it needs
+// The program has the environment of a container, and none of the test's variables. Its os.Args[0] is the name of the
+// machine, and its arguments are those of the test, without the flags of package testing. If it needs
 // something that it would share with the test, such as a goroutine that init has started, the run ends with the
 // checker "unsupported", which package scenarios reports as unknown.
 //
@@ -44,8 +40,7 @@ func (w *World) Machine(name string, main func()) NodeID {
 }
 
 // MachineWith is like [World.Machine], but the program has the arguments, environment, files and standard streams of a
-// command, and none of the test's. Its os.Args[0] is the name of the machine. The fields that say what to build must
-// be empty.
+// command. The fields that say what to build must be empty.
 func (w *World) MachineWith(name string, main func(), c Command) NodeID {
 	if c.Package+c.Dir+c.Tags+c.LDFlags != "" {
 		w.cannotRun(fmt.Errorf("the command of %s has Package, Dir, Tags or LDFlags, but MachineWith builds nothing: "+
@@ -53,18 +48,7 @@ func (w *World) MachineWith(name string, main func(), c Command) NodeID {
 	}
 	w.check(name, &c)
 	c.Args, c.Env = slices.Clone(c.Args), slices.Clone(c.Env)
-	id := w.Machine(name, func() {
-		os.Args = append([]string{name}, c.Args...)
-		flag.CommandLine.Init(name, flag.CommandLine.ErrorHandling())
-		// The runtime is not told of Clearenv. Once has no scheduling points, so runs don't depend on what was set.
-		new(sync.Once).Do(func() { os.Unsetenv("GODEBUG") })
-		os.Clearenv()
-		for _, setting := range c.environment(name) {
-			key, value, _ := strings.Cut(setting, "=")
-			os.Setenv(key, value)
-		}
-		main()
-	})
+	id := w.Machine(name, main)
 	w.actor(id).commands = []Command{c}
 	return id
 }

@@ -246,7 +246,7 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 		p.world.hash.addBytes(later[:min(int(result), len(later))])
 	}
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
-		p.noteDiskError(call)
+		p.noteDiskError()
 		p.slowRetries()
 	}
 	answer := result

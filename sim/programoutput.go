@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 	"strings"
 )
@@ -60,7 +61,22 @@ type exitError struct {
 func (e exitError) LastOutput() string { return e.printed.String() }
 
 // withoutClutter returns a line of output as reports show it. It may return its argument.
-func withoutClutter(line []byte) []byte { return withoutModuleCache(withoutColors(line)) }
+func withoutClutter(line []byte) []byte { return withoutSourceDirectories(withoutColors(line)) }
+
+// sourceDirectory matches the directory of a source file in a stack trace or a log, between what precedes and follows it.
+var sourceDirectory = regexp.MustCompile(`(^|[\s"'=(\[,]|\\t)/[^\s"\\]*/([^\s"/]+\.go(:\d|","line"))`)
+
+// withoutSourceDirectories keeps the paths of the computer that has built a program out of reports and repro files.
+func withoutSourceDirectories(text []byte) []byte {
+	text = withoutModuleCache(text)
+	if !bytes.Contains(text, []byte(".go")) { // which is much faster
+		return text
+	}
+	return sourceDirectory.ReplaceAll(text, []byte("$1$2"))
+}
+
+// panicText returns the value of a panic as reports show it. Libraries that pass a panic on add its stack trace to it.
+func panicText(value any) []byte { return withoutSourceDirectories(fmt.Append(nil, value)) }
 
 // withoutColors removes the escape sequences with which a log is colored.
 func withoutColors(line []byte) []byte {

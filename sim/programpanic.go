@@ -10,20 +10,35 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/crashloop"
-	"seedbed.example/internal/guest/linux"
 )
 
-// mayPanic reports whether a panic is no violation. The disks of clients have no faults.
-func (p *linuxProgram) mayPanic(ofRuntime bool) bool {
-	return p.process == nil && p.diskFaults().ExcusesPanic(ofRuntime)
+// mayPanic reports whether a panic is no violation. Wrong data can lead to any panic. Many programs also panic on purpose with
+// the error of their disk, but any other panic is a bug in the handling of that error. The disks of clients have no faults.
+func (p *linuxProgram) mayPanic(text string, ofRuntime bool) bool {
+	if p.process != nil {
+		return false
+	}
+	disk := p.diskFaults()
+	return disk.Corrupt || disk.Failed && !ofRuntime && p.carriesDiskError(text)
 }
 
-// noteDiskError notes that the disk has returned an error for a call. A failed read leaves the data as it is, unless a
-// sector has become unreadable.
-func (p *linuxProgram) noteDiskError(call *linux.Call) {
+// carriesDiskError reports whether a panic has the error of a disk in its text. A structured logger has it in the line that
+// it prints with that text, and panics only with the text.
+func (p *linuxProgram) carriesDiskError(text string) bool {
+	// A native program that aborts has no text, and Go prints other values than errors and strings as "(type) address".
+	isOpaque := strings.HasPrefix(text, "signal: ") || strings.HasPrefix(text, "(")
+	isLogged := func(line []byte) bool {
+		return evidence.NamesDiskError(string(line)) && (isOpaque || strings.Contains(string(line), text))
+	}
+	return evidence.NamesDiskError(text) || slices.ContainsFunc(p.printed.lines[:], isLogged)
+}
+
+// noteDiskError notes that the disk has returned an error. Only a failed sync or an unreadable sector damages data. After any
+// other error the files are as a kill could have left them.
+func (p *linuxProgram) noteDiskError() {
 	p.failed, p.lives.DiskFailed = true, true
-	reads := slices.Contains([]string{"read", "readv", "pread64", "preadv", "preadv2"}, call.Name())
-	if !reads || friend.Of(p.simulatedDisk()).LostSector() {
+	disk := friend.Of(p.simulatedDisk())
+	if disk.Failures() > 0 || disk.LostSector() {
 		p.lives.Damaged = true
 	}
 }
@@ -76,7 +91,7 @@ func (p *linuxProgram) excuse(item, what, text string) {
 // recovered judges a panic that has ended the handler of a request, and after which the program goes on.
 func (p *linuxProgram) recovered(text string, ofRuntime bool, frames string) {
 	w := p.world
-	if p.mayPanic(ofRuntime) {
+	if p.mayPanic(text, ofRuntime) {
 		p.Log("a handler has panicked, which the faults of the disk excuse: %s", text)
 		p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames))
 		return
@@ -85,5 +100,6 @@ func (p *linuxProgram) recovered(text string, ofRuntime bool, frames string) {
 	if slices.ContainsFunc(w.violations, func(v Violation) bool { return v.Checker == recoveredPanic }) {
 		return
 	}
-	w.Violate(recoveredPanic, panicFunction(frames), "a handler of %s (node %v) panicked: %s\n%s", p.name, p.id, text, frames)
+	w.Violate(recoveredPanic, panicFunction(frames), "a handler of %s (node %v) panicked: %s\n%s",
+		p.name, p.id, panicText(text), frames)
 }

@@ -80,7 +80,7 @@ func (w *World) handlePanic(thrown any) {
 		name = fmt.Sprintf("%s (node %v)", who.name, who.id)
 	}
 	frames := handlerFrames(p.stack)
-	w.Violate("panic", panicFunction(frames), "%s panicked: %v\n%s%s", name, p.value, frames, who.printedLast())
+	w.Violate("panic", panicFunction(frames), "%s panicked: %s\n%s%s", name, panicText(p.value), frames, who.printedLast())
 	if who != nil && w.trace != nil {
 		who.recordEnd(false)
 	}

@@ -100,6 +100,24 @@ func TestFailedReadExcusesOnlyTheExitOfItsStart(t *testing.T) {
 	matches(t, "damage", got, `^holds: .*crash loop of store .*the store is locked.*"unreadable"`)
 }
 
+func TestFullDiskExcusesNoCrashLoopThatOutlastsIt(t *testing.T) {
+	store := func() {
+		content, err := os.ReadFile("/state")
+		if err == nil && len(content) == 0 {
+			log.Fatal("the state is empty")
+		}
+		file, _ := os.Create("/state")
+		time.Sleep(500 * time.Millisecond)
+		if _, err := file.WriteString("x"); err != nil {
+			log.Fatal(err)
+		}
+		idle()
+	}
+	full := faults.Plan{{At: 100 * time.Millisecond, For: time.Second, Fault: faults.DiskFull{Node: 1}}}
+	got := verdictOf(t, full, func(w *sim.World) { w.Machine("store", store) })
+	matches(t, "a full disk", got, `^violated: liveness: at \S+ store keeps exiting.*the state is empty`)
+}
+
 func TestFailureAfterAMissingSystemCallIsUnknown(t *testing.T) {
 	missingCall := func() error {
 		_, _, errno := syscall.Syscall(499, 0, 0, 0)

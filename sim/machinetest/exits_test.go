@@ -105,7 +105,9 @@ func TestProgramsThatEndOrStartLateHold(t *testing.T) {
 		if err != nil {
 			log.Fatal(err)
 		}
-		file.WriteString("data") // with a full disk the file stays empty
+		if _, err := file.WriteString("data"); err != nil {
+			log.Fatal(err)
+		}
 		if err := errors.Join(file.Sync(), os.Rename("/tmp/new", "/tmp/data")); err != nil {
 			log.Fatal(err)
 		}

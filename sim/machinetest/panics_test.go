@@ -58,26 +58,28 @@ func testPanics(t *testing.T, addServer func(w *sim.World)) {
 		recovered = `^violated: recovered panic: at \S+ a handler of web \(node 1\) panicked: `
 		died      = `^violated: panic: at \S+ web \(node 1\) panicked: `
 		silent    = `^holds: only that the system kept running[^;]*$`
-		excused   = `^holds: .*; 1 panic was excused.*whether a panic of web is a bug.*out of order, in \S+web\..*Without.*"syncfailure"`
+		excused   = `^holds: .*; 1 panic was excused.*whether a panic of web is a bug.*out of order.*, in \S+web\..*Without.*"syncfailure"`
 	)
 	for path, want := range map[string]string{
-		"/nil":        recovered + nilMap,
-		"/middleware": recovered + nilMap,
-		"/timeout":    recovered + nilMap,
-		"/itself":     recovered + nilMap,
-		"/framework":  recovered + nilMap,
-		"/error":      recovered + `out of order\n  \S+web.panicWithError\n`,
-		"/deep":       recovered + nilMap,
-		"/limit":      recovered + "http: request body too large",
-		"/nilerror":   recovered + `a value of type \*url.Error`,
-		"/abort":      silent,
-		"/status":     silent,
-		"/libraries":  silent,
-		"/sync/panic": excused,
-		"/sync/exit":  excused,
-		"/sync/nil":   recovered + nilMap,
-		"/sync/die":   died + nilMap,
-		"/sync/again": died + "fatal: assignment to entry in nil map",
+		"/nil":         recovered + nilMap,
+		"/middleware":  recovered + nilMap,
+		"/timeout":     recovered + nilMap,
+		"/itself":      recovered + nilMap,
+		"/framework":   recovered + nilMap,
+		"/error":       recovered + `out of order\n  \S+web.panicWithError\n`,
+		"/deep":        recovered + nilMap,
+		"/limit":       recovered + "http: request body too large",
+		"/nilerror":    recovered + `a value of type \*url.Error`,
+		"/abort":       silent,
+		"/status":      silent,
+		"/libraries":   silent,
+		"/sync/panic":  excused,
+		"/sync/logged": excused,
+		"/sync/other":  recovered + "out of order",
+		"/sync/exit":   excused,
+		"/sync/nil":    recovered + nilMap,
+		"/sync/die":    died + nilMap,
+		"/sync/again":  died + "fatal: assignment to entry in nil map",
 	} {
 		for _, http2 := range []bool{false, true} {
 			got := verdictOf(t, failingSyncs, func(w *sim.World) {

@@ -168,7 +168,7 @@ func TestProgramsHaveStandardFilesOfTheirOwn(t *testing.T) {
 	}
 }
 
-// A program may panic after its disk has failed. Otherwise it has a bug.
+// A program may panic with the error of its disk. Otherwise it has a bug.
 func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
 	for name, test := range map[string]struct {
 		disk          storage.Conditions // during the first start
@@ -188,15 +188,17 @@ func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
 			server := w.Machine("server", func() {
 				starts++
 				path := fmt.Sprint("/tmp/file", starts)
-				if file, err := os.Create(path); err == nil {
+				file, err := os.Create(path)
+				if err == nil {
 					for range 2 {
 						file.Write(make([]byte, 4*storage.SectorSize))
-						file.Sync()
+						err = errors.Join(err, file.Sync())
 					}
-					os.ReadFile(path)
+					_, ofRead := os.ReadFile(path)
+					err = errors.Join(err, ofRead)
 				}
 				time.Sleep(time.Second)
-				panic(fmt.Sprint("start ", starts))
+				panic(fmt.Sprint("start ", starts, ": ", err))
 			})
 			w.At(100*time.Millisecond, func() { // this fault excuses no panic
 				w.NoteFault("partition", "")

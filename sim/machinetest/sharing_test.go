@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"os/user"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -348,20 +349,35 @@ func TestArgumentsAndEnvironment(t *testing.T) {
 	program := func() {
 		id := flag.Int("id", 0, "")
 		flag.Parse()
-		_, inherited := os.LookupEnv("OF_THE_TEST")
-		fmt.Println(os.Args[1:], *id, flag.Args(), inherited)
-		if !inherited {
-			fmt.Println(os.Args[0], os.ExpandEnv("$HOME $HOSTNAME $A $PATH"), os.TempDir())
-		}
+		fmt.Println(os.Args, *id, flag.Args())
+		fmt.Println(os.ExpandEnv("$OF_THE_TEST$HOME $HOSTNAME $A $PATH"), os.TempDir())
 	}
 	equal(t, run(t, time.Second, func(w *sim.World) sim.NodeID {
 		return w.MachineWith("a", program, sim.Command{Args: []string{"-id=3", "x"}, Env: []string{"A=b=c", "PATH=/x"}})
-	}), "[-id=3 x] 3 [x] false", "a /root a b=c /x /tmp", "the program has ended")
+	}), "[a -id=3 x] 3 [x]", "/root a b=c /x /tmp", "the program has ended")
 
 	defer func(args []string) { os.Args = args }(os.Args)
 	os.Args = strings.Fields("test -test.v -id 4 -test.run X --test.count=1 y -- -test.v")
 	equal(t, run(t, time.Second, func(w *sim.World) sim.NodeID { return w.Machine("a", program) }),
-		"[-id 4 y -- -test.v] 4 [y -- -test.v] true", "the program has ended")
+		"[a -id 4 y -- -test.v] 4 [y -- -test.v]", "/root a  /usr/local/bin:/usr/bin:/bin /tmp", "the program has ended")
+}
+
+func TestClientsHaveNothingOfTheTestsEnvironment(t *testing.T) {
+	t.Setenv("OF_THE_TEST", "1")
+	if _, err := user.Current(); err != nil { // which remembers the answer
+		t.Log(err)
+	}
+	var got string
+	run(t, time.Second, func(w *sim.World) sim.NodeID {
+		w.Go("client", func(p *sim.Process) {
+			p.Run(func() {
+				account, _ := user.Current()
+				got = fmt.Sprint(os.Args[0], os.ExpandEnv(" $OF_THE_TEST$HOME "), account.Username, " ", account.HomeDir)
+			})
+		})
+		return 0
+	})
+	equal(t, []string{got}, "client /root root /root")
 }
 
 // settings reports whether panicnil=1, which the runtime reads, and httpcookiemaxnum=1 are in effect.
@@ -393,7 +409,7 @@ func TestEachMachineHasItsOwnGODEBUG(t *testing.T) {
 		return 0
 	})
 	see("test")
-	equal(t, seen, "set true false", "other false true", "empty false false", "given true false", "process false true",
+	equal(t, seen, "set true false", "other false false", "empty false false", "given true false", "process false true",
 		"kept true false", "unset false false", "test false true")
 }
 

@@ -21,11 +21,13 @@ const Mask = "***"
 // Text hides the secrets in any text, such as an error, a log or a whole report: values with the name of a secret,
 // credentials of HTTP, passwords in URLs and DSNs, JSON web tokens and private keys. They may be quoted, and the end of the
 // text may be cut off.
-func Text(text string) string { return scanner{text: text}.redact() }
+func Text(text string) string { return scanner{text: withoutEnvironment(text)}.redact() }
 
 // Payload is [Text] for a part of a request or an answer. It suspects more, since that has neither sentences nor the
 // messages of nodes.
-func Payload(text string) string { return scanner{text: text, payload: true}.redact() }
+func Payload(text string) string {
+	return scanner{text: withoutEnvironment(text), payload: true}.redact()
+}
 
 // JSON applies [Text] to each string of valid JSON, except within the fields that are named. All else keeps its bytes.
 func JSON(data []byte, except ...string) []byte {

@@ -9,16 +9,6 @@ type Disk struct {
 // Bad reports whether the program may be right to give up.
 func (d Disk) Bad() bool { return d.Failed || d.Corrupt }
 
-// ExcusesPanic reports whether a panic is no violation. Many programs panic on purpose when their disk fails. But an error
-// of the runtime, such as a nil dereference, is a bug in the handling of that failure, unless the disk has returned
-// wrong data without an error.
-func (d Disk) ExcusesPanic(ofRuntime bool) bool {
-	if ofRuntime {
-		return d.Corrupt
-	}
-	return d.Bad()
-}
-
 // Faults returns the kinds of fault that can do such things to a disk. Without them, nothing is excused in this way.
 func (d Disk) Faults() (kinds []string) {
 	if d.Failed {

@@ -22,7 +22,7 @@ type Record struct {
 	Brief fmt.Stringer
 
 	DiskFailed bool  // the disk has returned an error in any start
-	Damaged    bool  // such an error may have left data half written or unreadable
+	Damaged    bool  // such an error has lost data that was written
 	HadClient  bool  // a client has sent it a packet
 	Peers      []int // the other servers to which it has sent packets, by their numbers
 }

@@ -6,7 +6,6 @@
 package machine
 
 import (
-	"os"
 	"slices"
 	"unsafe"
 
@@ -145,7 +144,6 @@ func (p *Program) Go(f func()) {
 
 // begin is what a program does first.
 func begin() {
-	os.Args = WithoutTestFlags(os.Args)
 	for _, r := range variables.regions {
 		for _, timer := range r.timers {
 			toolchain.isolation.arm(timer)

@@ -70,6 +70,7 @@ var exchangedVariables = []string{
 var ofTheHost = []string{
 	"net.resolvConf", "net.nssConfig", "net.hosts",
 	"net.ipStackCaps", "net.listenerBacklogCache", "net.mptcpOnce", "net.mptcpAvailable", "net.hasSOLMPTCP",
+	"net/http.envProxyOnce", "net/http.envProxyFuncValue", "os/user.cache",
 }
 
 // simulationFunctions returns prefixes of the functions whose goroutines may run while the variables of a program are

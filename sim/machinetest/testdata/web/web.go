@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"syscall"
 	"time"
 )
 
@@ -32,9 +33,17 @@ func Main() {
 	mux.Handle("/status", recoverer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(&status{404}) })))
 	mux.Handle("/libraries", libraries{})
 
-	mux.HandleFunc("/sync/panic", afterFailedSync(panicWithError))
+	mux.HandleFunc("/sync/panic", afterFailedSync(panicWithDiskError))
+	mux.HandleFunc("/sync/other", afterFailedSync(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Println("cannot save:", syscall.EIO)
+		panicWithError(w, r)
+	}))
+	mux.HandleFunc("/sync/logged", afterFailedSync(func(w http.ResponseWriter, r *http.Request) {
+		fmt.Printf("msg=%q error=%q\n", "out of order", syscall.EIO)
+		panicWithError(w, r)
+	}))
 	mux.HandleFunc("/sync/nil", afterFailedSync(writeToNilMap))
-	mux.HandleFunc("/sync/exit", afterFailedSync(func(w http.ResponseWriter, r *http.Request) { go panicWithError(w, r) }))
+	mux.HandleFunc("/sync/exit", afterFailedSync(func(w http.ResponseWriter, r *http.Request) { go panicWithDiskError(w, r) }))
 	mux.HandleFunc("/sync/die", afterFailedSync(func(w http.ResponseWriter, r *http.Request) { go writeToNilMap(w, r) }))
 	mux.HandleFunc("/sync/again", afterFailedSync(func(w http.ResponseWriter, r *http.Request) {
 		go func() {
@@ -55,6 +64,10 @@ func writeToNilMap(http.ResponseWriter, *http.Request) {
 }
 
 func panicWithError(http.ResponseWriter, *http.Request) { panic(errors.New("out of order")) }
+
+func panicWithDiskError(http.ResponseWriter, *http.Request) {
+	panic(fmt.Errorf("out of order: %w", syscall.EIO))
+}
 
 func descend(depth int, f func()) {
 	if depth == 0 {
