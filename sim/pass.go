@@ -119,7 +119,9 @@ func describeCallers(stack []runtime.Frame) (in, lines string) {
 	if i := slices.IndexFunc(stack, callsHandler); i >= 0 {
 		stack = stack[:i]
 	}
-	asks := func(f runtime.Frame) bool { return f.Function == engine+"(*actor).announce" }
+	asks := func(f runtime.Frame) bool {
+		return f.Function == engine+"(*actor).announce" || f.Function == engine+"(*actor).observe"
+	}
 	stack = stack[slices.IndexFunc(stack, asks)+1:] // without the functions that want to know
 	var own, standard []string
 	var all []byte

@@ -174,6 +174,24 @@ func TestBackgroundWorkMeetsFaultsWhateverItsPeriod(t *testing.T) {
 	}
 }
 
+func TestLateWorkOnTheDiskMeetsAFault(t *testing.T) {
+	s := scenarios.New("rewrite", func(w *sim.World) scenarios.Setup {
+		w.Machine("store", func() {
+			go onTicker(time.Minute)(func() { os.WriteFile("/state", []byte("in place"), 0o666) })
+			serveFunc(func(http.ResponseWriter, *http.Request) {})
+		})
+		client := func(c *scenarios.Client) { c.Run(func() { posted("http://store/") }) }
+		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Client: client}, Ready: func(*sim.Process) error { return nil }}
+	})
+	for seed := range uint64(20) {
+		r := mustRun(t, s, watching(seed))
+		if slices.ContainsFunc(r.Plan, isWaiting) && !slices.ContainsFunc(r.NotInjected(), isWaiting) {
+			return
+		}
+	}
+	t.Error("no fault has struck the job")
+}
+
 func TestLateFailureShrinksAndReplays(t *testing.T) {
 	o := slowOutbox{schedule: onTicker(time.Minute), broken: true}
 	s := o.scenario()
