@@ -9,27 +9,22 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// This file recognizes the two symptoms of excuse.go in what the checks of a history have found.
+// This file recognizes the symptom of excuse.go in what the checks of a history have found.
 
 // excusesAll reports whether the run passes over all violations that [Setup.Check] has returned.
 func (r *run) excusesAll(found []checkers.Violation) bool {
-	operations := r.world.History().Operations()
-	allShow := func(symptom func(*checkers.Violation) bool) bool {
-		return !slices.ContainsFunc(found, func(v checkers.Violation) bool {
-			// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
-			return v.Counterexample == nil || !symptom(&v)
-		})
-	}
-	isLateAbsence := func(v *checkers.Violation) bool {
-		return v.Counterexample.Unexplained.Return > r.overtime.began && showsAbsence(v, operations)
-	}
-	isCut := func(v *checkers.Violation) bool { return showsCut(&v.Counterexample.Unexplained, operations) }
-
 	// A rest has no part in this, since the clients have finished before it.
-	if r.overtime.lasted > 0 && r.isUnasked("outage") && allShow(isLateAbsence) {
-		return r.excuseAbsence()
+	if !r.hasUnaskedOutage() {
+		return false
 	}
-	return r.longestValue > 0 && allShow(isCut) && r.excuseCut()
+	operations := r.world.History().Operations()
+	for _, v := range found {
+		// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
+		if v.Counterexample == nil || v.Counterexample.Unexplained.Return <= r.overtime.began || !showsAbsence(&v, operations) {
+			return false
+		}
+	}
+	return r.excuseAbsence()
 }
 
 // showsAbsence reports whether an answer is wrong only in that it lacks something.
@@ -67,26 +62,6 @@ func addedBefore(op *history.Operation, key string, all []history.Operation) (su
 		}
 	}
 	return sum
-}
-
-// showsCut reports whether an answer refuses a value, or has only the beginnings of written ones and lacks the end of one.
-func showsCut(op *history.Operation, all []history.Operation) bool {
-	in, out, ok := inputAndOutput(op)
-	if !ok {
-		return false
-	}
-	if in.F == history.CAS {
-		return !out.Applied
-	}
-	written := writtenElements(all, in.Key)
-	isCut := false
-	for _, e := range elementsOf(out.Value) {
-		if !slices.ContainsFunc(written, func(whole string) bool { return strings.HasPrefix(whole, e) }) {
-			return false
-		}
-		isCut = isCut || !slices.Contains(written, e)
-	}
-	return isCut
 }
 
 // inputAndOutput reports false for an operation of the user's own types.

@@ -20,10 +20,10 @@ type attempt struct {
 	config Config
 	around surroundings.Run
 
-	takesOffers bool    // the plan that is drawn has an entry for the faults that machines offer
-	mustRest    bool    // it has its rest, even if it follows a list or a script, or if its seed draws none
-	strict      excuses // those that a control has refuted
-	isControl   bool    // it has the long values or the minutes of another run, and no fault
+	takesOffers bool // the plan that is drawn has an entry for the faults that machines offer
+	mustRest    bool // it has its rest, even if it follows a list or a script, or if its seed draws none
+	strict      bool // a control has refuted that things expire
+	isControl   bool // it has the minutes of another run, and no fault
 
 	lateFault *lateFault // is added to the plan that is drawn, unless it is nil
 
@@ -51,8 +51,8 @@ type series struct {
 // progress is what a series has done since it last began. It keeps each cause from applying without end.
 type progress struct {
 	unsettledRuns int
-	upheld        excuses // by a control
-	confirmed     bool    // the failure has been repeated without the shortcuts of real code
+	upheld        bool // a control has shown that things expire
+	confirmed     bool // the failure has been repeated without the shortcuts of real code
 	reviewed      bool
 }
 

@@ -31,6 +31,7 @@ type rest struct {
 	length   time.Duration // 0 if the run has none
 	whole    bool          // no [attempt.restLimit] has made it shorter
 	thorough bool          // see [series.waitForRest]
+	earlier  time.Duration // see [series.earliestAbsence]
 
 	waiter sim.NodeID    // the client that looks again after it, or 0
 	began  time.Duration // 0 until it has
@@ -80,14 +81,26 @@ func (r *run) drawRest() {
 
 	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
 	if r.isControl {
-		length = controlFactor * min(length, sim.MaxTime/2/controlFactor)
-		limit = controlFactor * min(limit, sim.MaxTime/2/controlFactor)
+		length = limit
 	} else if r.overtime.lasted > 0 {
 		// The time since the end of the span counts as a part of the rest. Otherwise the two would add up, and things
 		// would have to last for longer than the test has said.
 		length = max(length-(r.world.Now()-r.overtime.began), 0)
 	}
 	r.rest.length, r.rest.whole = min(length, limit), length <= limit
+	if r.setup.Rest == 0 { // so things may expire
+		r.rest.earlier = r.drawEarlierLook()
+	}
+}
+
+// drawEarlierLook returns the default rest or a part of it. The lengths shrink by a factor, down to 74 seconds.
+func (r *run) drawEarlierLook() time.Duration {
+	const lengths = 8
+	length := defaultRest
+	for range choice.NewStream(r.source, "rest", "earlier look").N(lengths) {
+		length = length * 7 / 10
+	}
+	return length
 }
 
 // AwaitRest waits until the system has come to rest, and reports false at once in a run that does not go on. Meanwhile

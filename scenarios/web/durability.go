@@ -9,21 +9,9 @@ import (
 	"seedbed.example/internal/base/friend"
 )
 
-// lastsOrIsPostponed leaves a thing with an unusual answer until the last trial has shown what the service answers now.
-func (v *verifier) lastsOrIsPostponed(r *record) bool {
-	if v.usual.answers.doubts(r) {
-		v.postponed = append(v.postponed, r)
-		return true
-	}
-	return v.lasts(r)
-}
-
 // lasts reports whether the last acknowledged change of a thing has lasted, or need not.
 func (v *verifier) lasts(r *record) bool {
 	excuse := v.excuseFor(r)
-	if excuse == evidence.ExcusedAnswers {
-		v.noteUnlike(r)
-	}
 	if excuse != "" {
 		v.count("", excuse)
 		return true
@@ -69,17 +57,12 @@ func (l *workload) excuseFor(r *record) string {
 		return evidence.ExcusedDeletions
 	case l.excused(r):
 		return evidence.ExcusedChanges
-	case l.usual.answers.doubts(r):
-		return evidence.ExcusedAnswers
 	}
 	return ""
 }
 
 // countLasting counts the evidence of a change that has lasted until some time.
 func (v *verifier) countLasting(r *record, until time.Duration) {
-	if v.original != nil {
-		v.confirm(r.last())
-	}
 	w := friend.Of(v.world)
 	outlived := v.endingsBetween(r.last().ended, until)
 	if r.deleted {
@@ -96,6 +79,11 @@ func (v *verifier) countLasting(r *record, until time.Duration) {
 }
 
 func (v *verifier) reportLoss(r *record, seen sighting) bool {
+	if seen.cutShort && !r.deleted { // the checks have found the thing, so a review has nothing to doubt
+		message := abbreviate(r.wasAcknowledged() + ", but " + seen.text)
+		v.world.ViolateAbout(r.label(), durability, "lost creation", "%s", message)
+		return false
+	}
 	return v.reportWrong(durability, "lost "+r.lastChange(), r, r.wasAcknowledged(), seen)
 }
 
@@ -124,7 +112,7 @@ const undeletable = "cannot be deleted"
 // canBeDeleted deletes a thing again which was said not to exist. During the faults that proves nothing: a proxy may have
 // repeated the deletion, or the creation may have been under way. But the service must not go on contradicting itself.
 func (v *verifier) canBeDeleted(r *record) bool {
-	if !r.denied || v.consumes || v.usual.deniesDeletions || v.excused(r) || v.usual.answers.doubts(r) {
+	if !r.denied || v.consumes || v.usual.deniesDeletions || v.excused(r) {
 		return true
 	}
 	seen, wrong, err := v.inquire(r, func() (sighting, bool, error) {

@@ -13,7 +13,8 @@ import (
 // An ending is that of a server, as it counts for the promise of the service.
 type ending struct {
 	sim.Ending
-	hung bool // it was killed because it had not used its 30 seconds to shut down
+	hung   bool // it was killed because it had not used its 30 seconds to shut down
+	gaveUp bool // it has exited with an error, which counts as a kill
 }
 
 // gracePeriod is the time to shut down that [Service.Survives] grants.
@@ -24,11 +25,12 @@ func (l *workload) allEndings() (all []ending) {
 	w := friend.Of(l.world)
 	for _, id := range w.Servers() {
 		for _, e := range w.Endings(id) {
-			if e.How == "exit" && e.Err != nil { // it has had no more time than after a kill
+			gaveUp := e.How == "exit" && e.Err != nil
+			if gaveUp { // it has had no more time than after a kill
 				e.How = "kill"
 			}
 			hung := w.GraceSpent(id, e) >= gracePeriod && !w.Surroundings().Driver.HasInjected(delays...)
-			all = append(all, ending{e, hung})
+			all = append(all, ending{e, hung, gaveUp})
 		}
 	}
 	return all
@@ -81,9 +83,10 @@ func (l *workload) excuses(e ending, c change) bool {
 	return tooSoon || l.tooBad(e)
 }
 
-// tooBad reports whether an ending is worse than the service promises to survive.
+// tooBad reports whether an ending is worse than the service promises to survive. One that the service has brought
+// on itself never is.
 func (l *workload) tooBad(e ending) bool {
-	if e.hung || e.How == "crash" && l.disksAreSabotaged() {
+	if e.hung || e.gaveUp || e.How == "crash" && l.disksAreSabotaged() {
 		return false
 	}
 	return slices.Index(endings, e.How) > slices.Index(endings, l.Survives)

@@ -16,9 +16,7 @@ type habits struct {
 	readsByID bool   // a thing can't be found without the answer to its creation; only known if a promise needs it
 	mentions  int    // how often the answer for a thing has its name
 
-	readIgnoresName bool // a read with the ID of the first thing has returned that, although it had another name
-
-	firstAnswer pattern // to the creation of the first thing
+	thingsHaveErrors bool // the acknowledgement of the first thing looks like an error
 
 	// Some services answer a read of a thing that does not exist with an ordinary error.
 	failsForMissing bool
@@ -31,7 +29,7 @@ type habits struct {
 // that is there from one that is not.
 func (s *session) learn(first *record, seen sighting) error {
 	s.sightings = []sighting{seen}
-	s.firstAnswer = pattern{}.with(formOf(&first.creation.reply))
+	s.thingsHaveErrors = isErrorAnswer(first.creation.text)
 	if s.Idempotent {
 		s.mentions = countMentions(seen.answers, first.Name)
 	}

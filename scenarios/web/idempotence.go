@@ -117,8 +117,7 @@ func (v *verifier) isSingle(r *record) bool {
 
 // mustBeSingle reports whether a second copy of a thing would break a promise, and could be found.
 func (v *verifier) mustBeSingle(r *record) bool {
-	hasID := r.created && !v.usual.answers.doubts(r)
-	if !v.Idempotent || r.deleted || r.doubtful || r.inBatch || v.readsByID && !hasID {
+	if !v.Idempotent || r.deleted || r.doubtful || r.inBatch || v.readsByID && !r.created {
 		return false
 	}
 	// A service that may forget a thing may also forget its key, whichever request has brought it.
@@ -195,8 +194,7 @@ func (v *verifier) findAlias(r *record, first sighting) (seen sighting, found bo
 			continue
 		}
 		second, err := v.view.find(&record{Thing: alias, created: true})
-		mayBeRefusal := lacksID(err) || v.usual.answers.unlike(&c)
-		if err != nil && !mayBeRefusal {
+		if err != nil && !lacksID(err) {
 			return first, false, err
 		}
 		// Answers may differ in more than the ID. It is another thing only if it is looked for in another way.

@@ -3,6 +3,7 @@ package web
 import (
 	"fmt"
 	"regexp"
+	"strings"
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
@@ -44,16 +45,33 @@ func (l *workload) name(c *scenarios.Client, prefix string) string {
 
 // thingsPerOperation returns how many things a client now creates at a time.
 func (l *workload) thingsPerOperation(c *scenarios.Client) int {
-	if l.halvings == 0 || friend.Of(c).ValueLength() == 0 {
+	if friend.Of(c).ValueLength() == 0 || l.usual.limitsList {
 		return 1
 	}
 	const mostDoublings = 3
-	things := 1 << min(l.halvings, mostDoublings)
-	// A list may show only its first page. The control must overflow that if the run does, in which deletions can fail.
-	if friend.Of(c).IsControl() {
-		return 2 * things
+	return 1 << min(l.halvings, mostDoublings)
+}
+
+// mayOverflowList reports whether the clients create more things than usual, of which a list may show only the first page.
+func (l *workload) mayOverflowList() bool {
+	return l.halvings > 0 && l.List != nil && !l.usual.limitsList
+}
+
+func (r *record) isLong() bool { return r.label() != r.Name }
+
+// noteCut says in a sighting that an answer lacks a thing because it has only the beginning of its long name. Reports leave
+// out the padding, so the two would look alike.
+func (r *record) noteCut(seen *sighting, answer string) {
+	const letters = 8 // the shortest padding
+	start := strings.Index(answer, r.label())
+	if !r.isLong() || start < 0 || strings.Contains(answer, r.Name[len(r.Name)-letters:]) {
+		return
 	}
-	return things
+	kept := alphanumeric.FindString(answer[start:])
+	if strings.HasPrefix(r.Name, kept) {
+		seen.cutShort = true
+		seen.text += fmt.Sprintf(": it has only %d of the %d bytes of the name", len(kept), len(r.Name))
+	}
 }
 
 var paddedName = regexp.MustCompile(`item[` + paddingLetters + `]{8,}`)

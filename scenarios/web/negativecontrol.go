@@ -27,7 +27,6 @@ func (s *session) checkAbsence(first *record) error {
 	}
 	if !seen.there {
 		s.sightings = append(s.sightings, seen)
-		s.readIgnoresName = s.List == nil && countMentions(seen.answers, first.Name) > 0
 		return nil
 	}
 	if s.mayHaveReadFirst(&absent, seen) { // then it is left to the runs with wiped disks
@@ -89,3 +88,8 @@ func forge(id string) string {
 	}
 	return string(forged)
 }
+
+const digits = "0123456789"
+
+func hasDigit(text string) bool { return strings.ContainsAny(text, digits) }
+func isNumber(text string) bool { return text != "" && strings.Trim(text, digits) == "" }

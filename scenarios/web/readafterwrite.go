@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"strings"
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
@@ -53,14 +54,17 @@ func (l *workload) provesAbsence(seen sighting, r *record) bool {
 	// An error with the status 200 has words that no answer had before the faults.
 	var usual []string
 	for _, s := range l.sightings {
-		for _, answer := range s.answers {
-			usual = append(usual, formOf(&reply{text: answer, bodyLength: len(answer)}).words...)
-		}
+		usual = append(usual, wordsOf(strings.Join(s.answers, " "))...)
 	}
-	slices.Sort(usual)
+	isUsual := func(word string) bool { return slices.Contains(usual, word) }
 	return all(seen.answers, func(answer string) bool {
-		return l.List != nil && l.hasAnyThing(answer) || includes(usual, formOf(&reply{text: answer, bodyLength: len(answer)}).words)
+		return l.List != nil && l.hasAnyThing(answer) || all(wordsOf(answer), isUsual)
 	})
+}
+
+// wordsOf returns the words of an answer without its names, IDs and times.
+func wordsOf(answer string) []string {
+	return slices.DeleteFunc(alphanumeric.FindAllString(answer, -1), hasDigit)
 }
 
 // deletesSince reports whether a deletion may have taken effect after the creation of a thing.

@@ -42,6 +42,8 @@ func (u *user) sendInvalid(prefix string) {
 
 	t := u.newThing(prefix)
 	c := u.callInvalid(t)
+	// What the service has refused before is invalid, so it must have no effect even if it is accepted now.
+	isAccepted := c.err == nil && u.refusesInvalid
 	// The request may be a batch of which only the last part is invalid.
 	names := slices.DeleteFunc(t.Batch(), func(name string) bool { return !strings.Contains(c.question, name) })
 	if len(names) == 0 {
@@ -50,7 +52,7 @@ func (u *user) sendInvalid(prefix string) {
 	for _, name := range names {
 		r := u.newRecord(Thing{Name: name, Host: t.Host})
 		r.creation = c
-		if u.refuses(&c) {
+		if u.refuses(&c) || isAccepted {
 			r.refusal = &c
 		}
 		u.begin(invalid, r)
@@ -60,6 +62,7 @@ func (u *user) sendInvalid(prefix string) {
 // callInvalid notes an answer which suggests that the request is not what the test has meant.
 func (u *user) callInvalid(t Thing) change {
 	c := u.change(invalid, u.Invalid, t)
+	u.refusesInvalid = u.refusesInvalid || u.refuses(&c) && c.status < http.StatusInternalServerError
 	accepted := c.err == nil && c.status != 0
 	misdirected := c.status == http.StatusNotFound || c.status == http.StatusMethodNotAllowed
 	if (accepted || misdirected) && !u.refuses(&c) {
@@ -94,5 +97,9 @@ func (v *verifier) mustBeAbsent(r *record) bool {
 
 // wasRefused returns the premise of that violation.
 func (r *record) wasRefused() string {
+	if r.refusal.err == nil {
+		return fmt.Sprintf("the request for %s was accepted at %v although it is invalid, so it must have no effect",
+			r.label(), moment(r.refusal.ended))
+	}
 	return fmt.Sprintf("the only request for %s was refused with %d at %v", r.label(), r.refusal.status, moment(r.refusal.ended))
 }

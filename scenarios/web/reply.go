@@ -15,7 +15,6 @@ type reply struct {
 
 	status     int         // of the last response; 0 if the last request got none
 	header     http.Header // of that response
-	bodyLength int         // how much of it the call has read
 	url        *url.URL    // of the last request
 	redirected bool        // that request has followed a redirect
 	requested  string      // the last URL that the call has asked for itself
@@ -33,9 +32,6 @@ func (r *reply) landed() string {
 	}
 	return r.url.Path
 }
-
-// isOwn reports whether the call has made up its answer, and has not just passed on the body of the response.
-func (r *reply) isOwn() bool { return r.text != "" && len(r.text) != r.bodyLength }
 
 // hasOneChange reports whether the status is that of the only request which could have changed anything.
 func (r *reply) hasOneChange() bool { return r.changes == 1 && !r.endsInRead }
@@ -101,10 +97,7 @@ func (o *observer) RoundTrip(request *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.status, r.header, r.bodyLength = response.StatusCode, response.Header, 0
-	if r.status != http.StatusSwitchingProtocols { // whose body can also be written
-		response.Body = measuredBody{response.Body, &r.bodyLength}
-	}
+	r.status, r.header = response.StatusCode, response.Header
 	location := response.Header.Get("Location")
 	if location != "" {
 		r.location = resolve(request.URL.String(), location)
@@ -114,18 +107,6 @@ func (o *observer) RoundTrip(request *http.Request) (*http.Response, error) {
 
 // CloseIdleConnections is for [http.Client.CloseIdleConnections].
 func (o *observer) CloseIdleConnections() { (&http.Client{Transport: o.next}).CloseIdleConnections() }
-
-// A measuredBody counts the bytes that are read from it.
-type measuredBody struct {
-	io.ReadCloser
-	length *int
-}
-
-func (b measuredBody) Read(p []byte) (int, error) {
-	n, err := b.ReadCloser.Read(p)
-	*b.length += n
-	return n, err
-}
 
 // beginningOfBody returns "" if the body can be read only once.
 func beginningOfBody(request *http.Request) string {

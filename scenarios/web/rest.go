@@ -102,7 +102,7 @@ func (v *verifier) lossOf(lost *record, seen sighting) finding {
 	if v.hasLostOlder(lost) {
 		seen.text += ", and older things are gone too"
 	}
-	if v.excusesAbsence() {
+	if !seen.cutShort && v.excusesAbsence() {
 		return finding{}
 	}
 	return finding{durability, lateLoss, lost.wasAcknowledged(), seen}

@@ -2,7 +2,6 @@ package web
 
 import (
 	"fmt"
-	"maps"
 	"time"
 
 	"seedbed.example/internal/base/friend"
@@ -13,7 +12,7 @@ import (
 // The checks interpret a service of which they know only a few requests. So a run that they fail is reviewed with two more:
 //
 //   - The positive control makes the same changes without faults. If the checks fail it too, they can't see what they look
-//     for. Otherwise it has shown what acknowledgements look like.
+//     for. Otherwise it has shown how the service behaves.
 //   - The retrial is the failed run again, with that knowledge. It asks more often, and goes on after the bound.
 //
 // Both depend only on the failed run, so the verdict remains a function of its choices.
@@ -36,14 +35,13 @@ type reviewState struct {
 
 // behavior is what a service does without faults.
 type behavior struct {
-	answers         acknowledgements
 	deniesDeletions bool // of things that can be read, such as jobs that are done
+	limitsList      bool // it can't show the further things that make up for short names
 }
 
 // doubts reports whether the retrial may hold in spite of an accusation.
 func (b behavior) doubts(a *accusation) bool {
-	unacknowledged := a.thing != nil && b.answers.doubts(a.thing)
-	return unacknowledged || a.mayRecover || a.kind == undeletable && b.deniesDeletions
+	return a.mayRecover || a.kind == undeletable && b.deniesDeletions
 }
 
 // An accusation is a violation that has not been reviewed.
@@ -84,8 +82,6 @@ func (l *workload) joinReview() {
 	}
 	b.workload = l
 	l.inReview, l.original, l.usual = true, b.original, b.usual
-	l.usual.answers = maps.Clone(b.usual.answers) // a run may be repeated with the same brief
-	l.taught.answers = make(acknowledgements)
 }
 
 // rerun is as in package scenarios.
@@ -104,6 +100,9 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 	control := b.workload
 	var usual behavior
 	if control != nil && !control.disturbed() {
+		if control.accusation != nil && l.mayOverflowList() {
+			return retryWithFewerThings(rerun)
+		}
 		if control.accusation != nil { // other violations say nothing about what these checks can see
 			friend.Of(failed).SetUnknown(control.whyBlind())
 			return failed, nil
@@ -111,6 +110,16 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 		usual = control.taught
 	}
 	return l.retry(failed, rerun, usual)
+}
+
+// retryWithFewerThings makes the run again with no more things than the test has asked for.
+func retryWithFewerThings(rerun rerun) (*scenarios.Result, error) {
+	b := &brief{usual: behavior{limitsList: true}}
+	result, err := rerun(b, friend.Exactly)
+	if err != nil || b.workload == nil || b.workload.accusation == nil {
+		return result, err
+	}
+	return b.workload.review(result, rerun)
 }
 
 // retry makes the retrial, if that could end in another way.

@@ -15,8 +15,8 @@ import (
 
 // A Service is a workload for a service that keeps things. Its clients create and delete things while the faults
 // happen. In the end each thing whose creation was acknowledged must be there, each one whose deletion was acknowledged
-// must be gone, and the service must keep a new one. Nothing is asked of a change that got no answer, an error, or an
-// answer unlike those that acknowledge it without faults.
+// must be gone, and the service must keep a new one. Each status 2xx acknowledges a change, unless the answer is a JSON
+// object with errors. Nothing is asked of a change that got no answer or an error.
 //
 // A thing is there if an answer to Read or List contains Want. The last checks are repeated for [scenarios.Setup.Bound],
 // so the service may take that long to converge. A failure counts only if the same requests pass without faults;

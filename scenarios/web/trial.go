@@ -54,7 +54,6 @@ func (t *trial) advance(s *session) error {
 		if err := t.advanceCreation(s); err != nil {
 			return err
 		}
-		s.confirm(t.thing.creation)
 	}
 	if !s.learned {
 		if err := s.learn(t.thing, t.sighting); err != nil {
@@ -68,19 +67,16 @@ func (t *trial) advance(s *session) error {
 }
 
 // trusts reports whether it is worth waiting for the effect of a change, and not better to make another.
-func (t *trial) trusts(s *session, c *change) bool {
+func (t *trial) trusts(s *session) bool {
 	// While a service starts, nobody knows yet what its acknowledgements look like.
 	const roundsOfPatience = 12
-	if s.client == nil && t.rounds%roundsOfPatience == 0 {
-		return false
-	}
-	return !s.usual.answers.unlike(c)
+	return s.client != nil || t.rounds%roundsOfPatience != 0
 }
 
 // advanceCreation sets the thing of the trial, or returns an error.
 func (t *trial) advanceCreation(s *session) error {
 	// A candidate that a delayed deletion may have hit is not waited for alone, but it may only be slow to appear.
-	awaited := func(r *record) bool { return !r.doubtful && !s.excused(r) && t.trusts(s, &r.creation) }
+	awaited := func(r *record) bool { return !r.doubtful && !s.excused(r) && t.trusts(s) }
 	if !slices.ContainsFunc(t.candidates, awaited) {
 		t.attempts++
 		r := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
@@ -102,8 +98,6 @@ func (t *trial) advanceCreation(s *session) error {
 		case seen.there:
 			t.thing, t.sighting = r, seen
 			return nil
-		case s.usual.answers.unlike(&r.creation):
-			doubt = unlikeError(r, &r.creation)
 		case loss == nil:
 			loss = &lossError{r, seen}
 		}
@@ -111,13 +105,9 @@ func (t *trial) advanceCreation(s *session) error {
 	return cmp.Or(loss, doubt)
 }
 
-func unlikeError(r *record, c *change) error {
-	return fmt.Errorf("%s %s returns %s, which is unlike its acknowledgements without faults", c.verb, r.Name, excerpt(c.text))
-}
-
 func (t *trial) advanceDeletion(s *session) error {
 	var refusal error
-	if !t.thing.deleted || !t.trusts(s, &t.thing.deletion) {
+	if !t.thing.deleted || !t.trusts(s) {
 		refusal = s.delete(t.thing)
 	}
 	// An earlier attempt may have deleted it without an answer, so even after an error it is worth looking.
@@ -130,14 +120,9 @@ func (t *trial) advanceDeletion(s *session) error {
 	case err != nil:
 		return errors.Join(refusal, err)
 	case !sighting.there:
-		if t.thing.deleted {
-			s.confirm(t.thing.deletion)
-		}
 		return nil
 	case refusal != nil:
 		return refusal
-	case s.usual.answers.unlike(&t.thing.deletion):
-		return unlikeError(t.thing, &t.thing.deletion)
 	default:
 		return &lossError{t.thing, sighting}
 	}

@@ -13,9 +13,8 @@ import (
 // has to ask. A check reports whether the run goes on, and otherwise has made an accusation.
 type verifier struct {
 	*session
-	view      *view
-	patience  time.Duration
-	postponed []*record // whose answers may have been no acknowledgements
+	view     *view
+	patience time.Duration
 
 	lastTrials []*trial // which show that it serves again
 
@@ -31,14 +30,13 @@ func (s *session) verify() {
 	s.noteEndings()
 	v := &verifier{session: s, view: s.newView(), patience: friend.Of(s.client).Patience()}
 	v.lastTrials = v.newTrials("last")
-	if !all(v.records, v.lastsOrIsPostponed) || !v.cutsAllOrNone() || !all(v.lastTrials, v.serves) {
+	if !all(v.records, v.lasts) || !all(v.lastTrials, v.serves) {
 		return
 	}
 
 	// What must not be there is looked for only now. A service that works off a queue has come to its end.
 	v.view = v.newView()
-	passed := all(v.postponed, v.lasts) && all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted) &&
-		all(v.things(), v.isSingle)
+	passed := all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted) && all(v.things(), v.isSingle)
 	switch {
 	case !passed:
 	case v.late != nil:
@@ -121,11 +119,8 @@ func (v *verifier) serves(t *trial) bool {
 	}
 	op.fail(err)
 	loss, isLoss := errors.AsType[*lossError](err)
-	switch {
-	case !isLoss:
+	if !isLoss {
 		return v.reportUnavailable(err)
-	case v.excusesLoss(loss.thing, loss.seen):
-		return true
 	}
 	return v.reportLoss(loss.thing, loss.seen)
 }

@@ -11,6 +11,7 @@ import (
 // A sighting is what the service has said about a thing.
 type sighting struct {
 	there    bool
+	cutShort bool     // it is not there, but the beginning of its long name is
 	text     string   // a clause for reports
 	answers  []string // of the read, or for each page of the list; none after the status 404
 	question string   // of the read: see [reply]
@@ -43,7 +44,8 @@ func (v *view) find(r *record) (sighting, error) {
 	seen := sighting{there: strings.Contains(read.text, want), answers: []string{read.text}, question: read.question}
 	seen.text = fmt.Sprintf("read %s returns %s", r.Name, excerpt(read.text))
 	if !seen.there {
-		seen.text += fmt.Sprintf(", without %#q", want) + r.aboutLength(read.text)
+		seen.text += fmt.Sprintf(", without %#q", want)
+		r.noteCut(&seen, read.text)
 	}
 	return seen, nil
 }
@@ -84,7 +86,7 @@ func (v *view) findInList(r *record, want string) (sighting, error) {
 		seen.text = fmt.Sprintf("the list is %s, without %#q", excerpt(list), want)
 	}
 	if !seen.there {
-		seen.text += r.aboutLength(list)
+		r.noteCut(&seen, list)
 	}
 	return seen, nil
 }

@@ -23,17 +23,17 @@ type workload struct {
 	habits
 	halvings int // of the length of long names, until the service has accepted one
 
-	origin    time.Duration // when the clients began
-	steps     []step        // that they have begun, in that order
-	loggedOut bool          // the service has ended a session
-	finished  int           // the number of clients that have made their changes
-	attempted []*record     // all things that anybody has tried to create
-	records   []*record     // those of the clients that were acknowledged
-	listings  []listing     // since the faults have ended, or before they began
-	hasRested bool          // the second look has begun
+	origin         time.Duration // when the clients began
+	steps          []step        // that they have begun, in that order
+	loggedOut      bool          // the service has ended a session
+	refusesInvalid bool          // it has answered [Service.Invalid] with a 4xx that is a refusal
+	finished       int           // the number of clients that have made their changes
+	attempted      []*record     // all things that anybody has tried to create
+	records        []*record     // those of the clients that were acknowledged
+	listings       []listing     // since the faults have ended, or before they began
+	hasRested      bool          // the second look has begun
 
-	hasExcusedLoss bool       // see stress.go
-	firstCut       *lossError // that was excused as one of a long name, or nil
+	hasExcusedLoss bool // see expiry.go
 
 	reviewState
 }

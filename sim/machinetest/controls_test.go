@@ -153,14 +153,15 @@ func TestEachStaleConnectionOfAPoolMayFailARequest(t *testing.T) {
 	mustKeep(t, runWithCrash(t, shelfService(putAndList, pooled)), 5)
 }
 
-func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
+func TestOnlyAnAnswerWithAnErrorIsNoAcknowledgement(t *testing.T) {
 	for _, test := range []struct{ usual, afterCrash, want string }{
 		{`{"data": {"id": N}}`, `{"data": null, "errors": [{"message": "busy"}]}`, "holds"},
 		{`{"ok": true}`, `{"ok": false}`, "holds"},
-		{`{"code": 0, "id": N}`, `{"code": 5, "id": N}`, "holds"},
-		{"", "try again", "holds"},
-		{"<code>0</code><id> N</id>", "<code>8</code><id> N</id>", "holds"},
-		{"<p>Saved as N</p>", "<p>Not saved</p>", "holds"},
+		{`{"result": N, "error": null}`, `{"error": {"code": -32000}}`, "holds"},
+		{`{"id": N, "errors": []}`, `{"id": N, "errors": []}`, "lost creation"},
+		{`{"id": N, "error": "of the thing"}`, `{"id": N, "error": "of the thing"}`, "lost creation"},
+		{`{"state": "saved"}`, `{"state": "queued"}`, "lost creation"},
+		{"", "queued", "lost creation"},
 		{`{"id": N}`, `{"id": N}`, "lost creation"},
 		{`{"term": T}`, `{"term": T}`, "lost creation"},
 	} {
@@ -176,15 +177,11 @@ func TestUnusualAnswerIsNoAcknowledgement(t *testing.T) {
 				fill.WriteString(out, test.usual)
 			}
 		}
-		r := runWithCrash(t, shelfService(putAndList, refused))
-		mustEnd(t, r, test.want)
-		if test.want == "holds" {
-			mustEnd(t, r, "holds", evidence.ExcusedAnswers)
-		}
+		mustEnd(t, runWithCrash(t, shelfService(putAndList, refused)), test.want)
 	}
 }
 
-func TestCallMayAcceptAnUnusualStatus(t *testing.T) {
+func TestUnusualStatusIsAnAcknowledgement(t *testing.T) {
 	degraded := func(s *shelf, out http.ResponseWriter, r *http.Request) {
 		if r.Method == "PUT" && s.starts > 1 && s.world.Now() < 6*time.Second {
 			out.WriteHeader(http.StatusAccepted)
@@ -192,15 +189,7 @@ func TestCallMayAcceptAnUnusualStatus(t *testing.T) {
 			listing(allNames)(s, out, r)
 		}
 	}
-	r := runWithCrash(t, shelfService(putAndList, degraded))
-	contains(t, fmt.Sprint(r.Verdict, friend.Of(r).Evidence().Omissions), "holds", "had the status 202 and lacked `status 200`")
-
-	calls := putAndList
-	calls.Create = func(c *http.Client, thing web.Thing) (string, error) {
-		_, err := putAndList.Create(c, thing)
-		return "ok", err
-	}
-	mustEnd(t, runWithCrash(t, shelfService(calls, degraded)), "lost creation")
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, degraded)), "lost creation")
 }
 
 // A deletion without an answer could hit any later thing, if IDs are used again. That is no reason not to wait for one.

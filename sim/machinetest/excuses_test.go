@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 )
 
@@ -44,6 +44,61 @@ func TestThingsMayExpireInARestThatNobodyHasAskedFor(t *testing.T) {
 		contains(t, omissionsOf(r), "set Setup.Rest")
 		mustEnd(t, mustRun(t, pollerService(web.Service{}, poll, asks), resting()), "lost creation")
 	}
+}
+
+// expiring returns a service whose things last for some time, unless a job removes those from before a restart sooner.
+func expiring(lifetime, job time.Duration) *scenarios.Scenario {
+	return shelfService(putAndList, listing(func(s *shelf) []string {
+		switch now := s.world.Now(); {
+		case now > lifetime:
+			return nil
+		case now > s.began+job:
+			return s.names[s.old:]
+		}
+		return s.names
+	}))
+}
+
+func TestLossIsNotExcusedByALaterExpiry(t *testing.T) {
+	const never = 24 * time.Hour
+	for _, test := range []struct {
+		lifetime, job time.Duration
+		look          uint64
+		want          string
+	}{
+		{40 * time.Minute, 10 * time.Minute, 0, "lost creation"},
+		{10 * time.Minute, 2 * time.Minute, 5, "lost creation"}, // which is after two and a half minutes
+		{10 * time.Minute, never, 5, "holds"},
+		{2 * time.Minute, never, 5, "holds"},
+		{16 * time.Minute, 14 * time.Minute, 0, "holds"}, // that is about the same age
+	} {
+		config := resting()
+		config.Overrides = append(config.Overrides, earlierLook(test.look))
+		r := mustRun(t, expiring(test.lifetime, test.job), config)
+		if kindOf(r) != test.want {
+			t.Errorf("%+v: got %s %v", test, kindOf(r), r.Violations)
+		}
+	}
+}
+
+func TestWrongClockMakesNoExpiryALoss(t *testing.T) {
+	ends := make(map[string]time.Time)
+	handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		if r.Method == "PUT" {
+			ends[r.URL.Path[1:]] = time.Now().Add(3 * time.Minute)
+		}
+		isExpired := func(name string) bool { return time.Now().After(ends[name]) }
+		s.names = slices.DeleteFunc(s.names, isExpired)
+		listing(allNames)(s, out, r)
+	}
+	config := resting()
+	config.Plan = readPlan(t, `{"at":"1s","for":"3s","fault":"clockjump","node":1,"by":"-2m"}`)
+	config.Overrides = append(config.Overrides, earlierLook(7))
+	mustEnd(t, mustRun(t, shelfService(putAndList, handler), config), "holds", "1 run was excused")
+}
+
+func earlierLook(value uint64) choice.Override {
+	return choice.Override{Key: choice.Key{Domain: "rest", Subject: "earlier look"}, Value: value}
 }
 
 func TestExpiryExcusesNothingElse(t *testing.T) {
@@ -184,24 +239,18 @@ func TestValueOfAStoreMayExpireInAnOutageButNotChange(t *testing.T) {
 	}
 }
 
-func TestLongNameMayBeCutShortButNotLost(t *testing.T) {
-	const longest = 64
+func TestLongNameMayBeRefusedButNotCutShort(t *testing.T) {
+	const longest, advice = 64, `add "longvalues" to Setup.Without`
 	keeps := func(s *shelf, out http.ResponseWriter, name string) { s.names = append(s.names, name) }
 	for name, test := range map[string]struct {
-		long    func(s *shelf, out http.ResponseWriter, name string)
-		excused bool
+		long       func(s *shelf, out http.ResponseWriter, name string)
+		kind, says string
 	}{
-		"cut":     {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]) }, true},
-		"refused": {func(_ *shelf, out http.ResponseWriter, _ string) { fmt.Fprint(out, "too long") }, true},
-		"dropped": {func(*shelf, http.ResponseWriter, string) {}, false},
-		"garbled": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]+"aaa") }, false},
-		"damaged": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:60]+"####"+name[64:]) }, false},
-		"destroys others": {func(s *shelf, out http.ResponseWriter, name string) {
-			for i, other := range s.names {
-				s.names[i] = other[:min(len(other), longest)]
-			}
-			keeps(s, out, name)
-		}, false},
+		"refused": {func(_ *shelf, out http.ResponseWriter, _ string) { fmt.Fprint(out, `{"error": "too long"}`) }, "holds", ""},
+		"cut":     {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]) }, "lost creation", "only 64 of the"},
+		"dropped": {func(*shelf, http.ResponseWriter, string) {}, "unknown", advice},
+		"garbled": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:longest]+"aaa") }, "unknown", advice},
+		"damaged": {func(s *shelf, out http.ResponseWriter, name string) { keeps(s, out, name[:60]+"####"+name[64:]) }, "unknown", advice},
 	} {
 		handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
 			if r.Method == "PUT" && len(r.URL.Path) > longest {
@@ -211,11 +260,7 @@ func TestLongNameMayBeCutShortButNotLost(t *testing.T) {
 			}
 		}
 		r := mustRun(t, shelfService(putAndList, handler), inStyle(shortWritesStyle, 1))
-		if test.excused {
-			mustEnd(t, r, "holds", strings.Replace(evidence.ExcusedCuts, "runs were", "1 run was", 1))
-		} else if r.Verdict == checkers.Holds || !strings.Contains(r.Reason, `add "longvalues" to Setup.Without`) {
-			t.Errorf("%s: got %s %v %s", name, r.Verdict, r.Violations, r.Reason)
-		}
+		t.Run(name, func(t *testing.T) { mustEnd(t, r, test.kind, test.says) })
 	}
 }
 
@@ -241,7 +286,7 @@ func TestReadByIDShowsWhatHasBecomeOfALongName(t *testing.T) {
 	}
 	config := inStyle(shortWritesStyle, 1)
 	cuts := service(func(name string) string { return name[:64] })
-	mustEnd(t, mustRun(t, cuts, config), "holds", "1 run was excused")
+	mustEnd(t, mustRun(t, cuts, config), "lost creation", "it has only 64 of the ")
 	for name, keep := range map[string]func(string) string{
 		"dropped":           func(string) string { return "" },
 		"damaged at first":  func(name string) string { return "#" + name[1:] },
@@ -251,14 +296,6 @@ func TestReadByIDShowsWhatHasBecomeOfALongName(t *testing.T) {
 			t.Errorf("%s: it holds", name)
 		}
 	}
-
-	asked := *cuts
-	asked.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
-		setup := cuts.Build(w, values, mistake)
-		setup.With = []string{"longvalues"}
-		return setup
-	}
-	contains(t, mustRun(t, &asked, config).Reason, "it has only 64 of the ")
 }
 
 func TestServiceThatRefusesLongNamesWithAnErrorSaysSo(t *testing.T) {

@@ -24,7 +24,6 @@ import (
 type nameLog struct {
 	bug     string
 	refuses int // names longer than this, unless it is 0
-	cuts    int // names to this length, unless it is 0
 	page    int // the most names that it lists, unless it is 0
 }
 
@@ -74,12 +73,6 @@ func (l nameLog) serve() {
 		mu.Lock()
 		defer mu.Unlock()
 		name := r.URL.Path[1:]
-		if l.bug == "has a short buffer" && len(name) > 64 {
-			go func() { panic("the name is too long") }()
-		}
-		if l.cuts > 0 {
-			name = name[:min(len(name), l.cuts)]
-		}
 		switch {
 		case r.Method == "GET" && l.page > 0:
 			fmt.Fprint(out, names[:min(len(names), l.page)])
@@ -139,7 +132,7 @@ func TestStyleInterruptsARewriteInPlace(t *testing.T) {
 }
 
 func TestCorrectLogsHoldInAllStyles(t *testing.T) {
-	for _, l := range []nameLog{{}, {refuses: 64}, {cuts: 32}, {refuses: 64, page: 50}} {
+	for _, l := range []nameLog{{}, {refuses: 64}, {refuses: 64, page: 50}} {
 		for _, style := range []uint64{shortWritesStyle, tornWritesStyle, failingReadsStyle} {
 			for _, seed := range slow.Seeds(1, 30) {
 				r := mustRun(t, l.scenario(), inStyle(style, seed))
@@ -151,24 +144,25 @@ func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 	}
 }
 
-func TestLongValuesExcuseNoPanicAndNoCheckOfTheTest(t *testing.T) {
-	config := inStyle(shortWritesStyle, 1)
-	panicked := mustRun(t, nameLog{bug: "has a short buffer"}.scenario(), config)
-	contains(t, fmt.Sprint(panicked.Violations), "the name is too long")
+// A cuttingStore is a register that keeps only the beginning of a long value.
+type cuttingStore struct{ value string }
 
-	forgetful := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+func (s *cuttingStore) Do(in history.Input) (history.Output, error) {
+	if in.F == history.Write {
+		s.value = in.Value[:min(len(in.Value), 100)]
+		return history.Output{}, nil
+	}
+	return history.Output{Value: s.value, Found: s.value != ""}, nil
+}
+
+func TestValueThatIsCutShortIsLost(t *testing.T) {
+	s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
 		w.Machine("notes", nameLog{}.serve)
-		var lengths lengthStore
-		check := func() (checkers.Verdict, []checkers.Violation) {
-			if slices.Max(lengths) > 200 {
-				return checkers.Violated, []checkers.Violation{{Checker: "length", Message: "a value is cut short"}}
-			}
-			return checkers.Holds, nil
-		}
-		connect := func(*sim.Process) scenarios.Store { return &lengths }
-		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: check}
+		store := new(cuttingStore)
+		connect := func(*sim.Process) scenarios.Store { return store }
+		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register")}
 	})
-	contains(t, fmt.Sprint(mustRun(t, forgetful, config).Violations), "a value is cut short")
+	contains(t, fmt.Sprint(mustRun(t, s, inStyle(shortWritesStyle, 1)).Violations), "linearizability")
 }
 
 // A lengthStore notes the lengths of the values that it gets.

@@ -36,6 +36,8 @@ func ledger(bug string) shelfHandler {
 			json.NewEncoder(out).Encode(s.names[id-1 : id])
 		case r.Method == "GET":
 			json.NewEncoder(out).Encode(s.names)
+		case r.Method == "PATCH" && bug == "stops validating" && s.starts > 1:
+			s.add(r)
 		case r.Method == "PATCH":
 			if bug == "validates late" && !known {
 				s.add(r)
@@ -105,6 +107,7 @@ func TestBrokenPromisesAreFound(t *testing.T) {
 		{"reverses a repetition", web.Service{Idempotent: true}, "lost creation", "times in all"},
 		{"fails after its write", web.Service{Refusals: []int{503}}, "effect of a refused request", "refused with 503"},
 		{"validates late", web.Service{Invalid: invalidEntry}, "effect of a refused request", "refused with 422"},
+		{"stops validating", web.Service{Invalid: invalidEntry}, "effect of a refused request", "although it is invalid"},
 		{"undoes too much", web.Service{Invalid: invalidEntry}, "lost creation", "refused with 422"},
 		{"has no transaction", web.Service{Batch: threeEntries}, "partial batch", "and lacks"},
 		{"answers first", web.Service{ReadAfterWrite: true}, "stale read", "right after that"},
@@ -173,7 +176,7 @@ func TestPromisesAllowForDisguisedErrors(t *testing.T) {
 		case r.Method == "POST":
 			fmt.Fprint(out, s.starts)
 		case r.Method == "PUT" && s.starts > 1 && s.asked%3 == 0:
-			io.WriteString(out, "Error: busy")
+			io.WriteString(out, `{"error": "busy"}`)
 		case r.Method == "PUT":
 			s.add(r)
 			io.WriteString(out, "http://api"+r.URL.Path)

@@ -221,9 +221,11 @@ func TestSecondLookSeesWhatAJobHasUndone(t *testing.T) {
 	}
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, losesOne, nil), resting()), "lost creation", "has come to rest")
 
-	// Without the crash the same thing expires too, but later than the rest.
+	// Without the crash the same thing expires too, but a little later than the rest.
 	expiresAtRandom := func(p *poller) {
-		losesOne(p)
+		if p.after(14 * time.Minute) {
+			p.names = slices.Delete(p.names, 5, 6)
+		}
 		if !p.done && p.world.Now() > 20*time.Minute {
 			p.names = nil
 		}

@@ -5,6 +5,7 @@ package machinetest
 import (
 	"fmt"
 	"net/http"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -90,6 +91,20 @@ func TestServiceIsHeldToItsPromise(t *testing.T) {
 			t.Errorf("%s, survives %q, %v: got %s %v, want %s", test.saving, test.promise.Survives, r.Plan, r.Verdict, r.Violations, test.want)
 		}
 	}
+}
+
+func TestServiceThatExitsByItselfHasNoExcuse(t *testing.T) {
+	calls := putAndList
+	calls.Survives = "stop"
+	givesUp := func(s *shelf, out http.ResponseWriter, r *http.Request) {
+		if s.starts == 1 && friend.Of(s.world).HadFault() {
+			s.names = nil
+			os.Exit(1)
+		}
+		listing(allNames)(s, out, r)
+	}
+	plan := readPlan(t, `{"at":"2.5s","for":"10ms","fault":"pause","node":1}`)
+	mustEnd(t, mustRun(t, shelfService(calls, givesUp), scenarios.Config{Seed: 1, Plan: plan}), "lost creation")
 }
 
 func TestServiceCountsWhatItChecksAndExcuses(t *testing.T) {

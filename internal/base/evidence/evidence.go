@@ -75,11 +75,10 @@ const (
 	Refused           = "refused requests had no effect"
 	Batches           = "batches were all or nothing"
 	ReadAtOnce        = "things were read as soon as they were acknowledged"
-	ExcusedAnswers    = "changes were not checked, since their answers were unlike the acknowledgements without faults"
+	ExcusedAnswers    = "changes were not checked, since their answers lacked the ID"
 	ExcusedReads      = "reads did not find a new thing, but may have been errors or have skipped it between pages"
 	ExcusedInvalid    = "things were not checked, since an invalid request for them was not refused"
 	ExcusedExpiry     = "runs were excused for things that were gone after minutes"
-	ExcusedCuts       = "runs were excused for long values that were refused or cut short"
 	MayEnd            = "runs allowed the kind of end that the service promises to survive"
 )
 
@@ -132,10 +131,9 @@ var singular = map[string]string{
 	Refused:           "refused request had no effect",
 	Batches:           "batch was all or nothing",
 	ReadAtOnce:        "thing was read as soon as it was acknowledged",
-	ExcusedAnswers:    "change was not checked, since its answer was unlike the acknowledgements without faults",
+	ExcusedAnswers:    "change was not checked, since its answer lacked the ID",
 	ExcusedInvalid:    "thing was not checked, since an invalid request for it was not refused",
 	ExcusedExpiry:     "run was excused for things that were gone after minutes",
-	ExcusedCuts:       "run was excused for long values that were refused or cut short",
 	ExcusedReads:      "read did not find a new thing, but may have been an error or have skipped it between pages",
 }
 
@@ -183,7 +181,7 @@ func (i Item) Excused() bool {
 
 var excuses = []string{
 	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedReplicas, ExcusedChanges, ExcusedDeletions,
-	ExcusedAnswers, ExcusedReads, ExcusedInvalid, ExcusedExpiry, ExcusedCuts,
+	ExcusedAnswers, ExcusedReads, ExcusedInvalid, ExcusedExpiry,
 }
 
 // An Error is what an operation of a client has returned, and how often.
