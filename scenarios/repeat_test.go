@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
@@ -94,11 +93,8 @@ func TestFailureInARestThatDoesNotRepeatIsNotBlamedOnSkippedTime(t *testing.T) {
 	}
 }
 
-// A fileStore is a durable register, whose values pass through a function when it reads them.
-type fileStore struct {
-	env    sim.Env
-	change func(env sim.Env, value string) string
-}
+// A fileStore is a register that returns only the beginning of a long value.
+type fileStore struct{ env sim.Env }
 
 func (s *fileStore) Start(env sim.Env) {
 	s.env = env
@@ -119,68 +115,32 @@ func (s *fileStore) Receive(from sim.NodeID, m sim.Message) {
 	} else if file, err := s.env.Disk().Open("value"); err == nil {
 		value, err := storage.ReadAll(file)
 		s.must(err)
-		out = history.Output{Value: s.change(s.env, string(value)), Found: true}
+		out = history.Output{Value: string(value[:min(len(value), 64)]), Found: true}
 	}
 	s.env.Send(from, out)
 }
 
-func TestOnlyALongValueThatIsCutShortWithoutFaultsIsExcused(t *testing.T) {
-	cut := func(value string) string { return value[:min(len(value), 64)] }
-	for _, test := range []struct {
-		name   string
-		change func(value string, restarted bool) string
-		setup  func(*scenarios.Setup)
-		fails  bool
-	}{
-		{name: "cut", change: func(value string, _ bool) string { return cut(value) }},
-		{name: "garbled", change: func(value string, _ bool) string { return value[len(value)/128:] }, fails: true},
-		{name: "cut by a restart", fails: true, change: func(value string, restarted bool) string {
-			if restarted {
-				return cut(value)
-			}
-			return value
-		}},
-		{name: "asked for", fails: true, change: func(value string, _ bool) string { return cut(value) },
-			setup: func(s *scenarios.Setup) { s.With = []string{"longvalues"} }},
-		{name: "own check", fails: true, change: func(value string, _ bool) string { return cut(value) },
-			setup: func(s *scenarios.Setup) {
-				linearizable := s.Check
-				s.Check = func() (checkers.Verdict, []checkers.Violation) {
-					verdict, _ := linearizable()
-					return verdict, nil
-				}
-			}},
-	} {
-		s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
-			starts := 0
-			server := w.AddNode("server", func() sim.Node {
-				starts++
-				return &fileStore{change: func(_ sim.Env, value string) string { return test.change(value, starts > 1) }}
-			})
-			setup := scenarios.Setup{
-				Workload: scenarios.Workload{Store: scenarios.Server(server, 50*time.Millisecond), Operations: 20},
-				Without:  []string{"duplicate", "delay", "reorder", "pause", "clientpause"},
-				Check:    scenarios.Linearizable(w, "register"),
-			}
-			if test.setup != nil {
-				test.setup(&setup)
-			}
-			return setup
-		})
-		failed, omissions := false, ""
-		for seed := uint64(0); seed < 300 && !failed; seed++ {
-			r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
-			if err != nil {
-				t.Fatal(err)
-			}
-			failed = r.Verdict == checkers.Violated
-			omissions += fmt.Sprint(friend.Of(r).Evidence().Omissions)
+func TestLongValueThatIsCutShortIsLost(t *testing.T) {
+	s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+		server := w.AddNode("server", func() sim.Node { return &fileStore{} })
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: scenarios.Server(server, 50*time.Millisecond), Operations: 20},
+			Without:  []string{"duplicate", "delay", "reorder", "pause", "clientpause"},
+			Check:    scenarios.Linearizable(w, "register"),
 		}
-		if failed != test.fails {
-			t.Errorf("%s: failed is %v", test.name, failed)
+	})
+	for seed := range uint64(300) {
+		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		if err != nil {
+			t.Fatal(err)
 		}
-		if !failed && !strings.Contains(omissions, `add "longvalues" to Setup.With`) {
-			t.Errorf("%s: no run says that it has excused anything", test.name)
+		if r.Verdict == checkers.Holds {
+			continue
 		}
+		if !strings.Contains(fmt.Sprint(r.Violations), "linearizability") || r.Injected["longvalues"] == 0 {
+			t.Errorf("seed %d: got %v %s with %v", seed, r.Violations, r.Reason, r.Plan)
+		}
+		return
 	}
+	t.Error("all seeds hold")
 }

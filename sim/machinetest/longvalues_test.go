@@ -144,27 +144,6 @@ func TestCorrectLogsHoldInAllStyles(t *testing.T) {
 	}
 }
 
-// A cuttingStore is a register that keeps only the beginning of a long value.
-type cuttingStore struct{ value string }
-
-func (s *cuttingStore) Do(in history.Input) (history.Output, error) {
-	if in.F == history.Write {
-		s.value = in.Value[:min(len(in.Value), 100)]
-		return history.Output{}, nil
-	}
-	return history.Output{Value: s.value, Found: s.value != ""}, nil
-}
-
-func TestValueThatIsCutShortIsLost(t *testing.T) {
-	s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
-		w.Machine("notes", nameLog{}.serve)
-		store := new(cuttingStore)
-		connect := func(*sim.Process) scenarios.Store { return store }
-		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register")}
-	})
-	contains(t, fmt.Sprint(mustRun(t, s, inStyle(shortWritesStyle, 1)).Violations), "linearizability")
-}
-
 // A lengthStore notes the lengths of the values that it gets.
 type lengthStore []int
 
