@@ -85,7 +85,7 @@ func TestWrongClockMakesNoExpiryALoss(t *testing.T) {
 	ends := make(map[string]time.Time)
 	handler := func(s *shelf, out http.ResponseWriter, r *http.Request) {
 		if r.Method == "PUT" {
-			ends[r.URL.Path[1:]] = time.Now().Add(3 * time.Minute)
+			ends[r.URL.Path[1:]] = time.Now().Round(0).Add(3 * time.Minute) // on the wall clock
 		}
 		isExpired := func(name string) bool { return time.Now().After(ends[name]) }
 		s.names = slices.DeleteFunc(s.names, isExpired)
