@@ -134,8 +134,7 @@ func (f *Facts) durabilityGap(ending string) gap {
 	case f.Basis.Ignored > 0 && f.Covered.Injected[ending] > 0: // the test knows that these runs fail
 		g.certain = false
 	case examined.Count(evidence.ExcusedChanges) > 0:
-		g.advice += ", or see why changes were excused: SavesWithin may be too long for Setup.Span, " +
-			"or a server may exit with an error, which counts as a kill"
+		g.advice += ", or see why changes were excused: SavesWithin may be too long for Setup.Span"
 	case f.Covered.Injected[ending] == 0 && len(examined.Omissions) > 0:
 		g.advice = "No " + ending + " has occurred in " + prose.Count(f.Runs, "run")
 	}
