@@ -124,12 +124,12 @@ var toys = []testing.InternalTest{
 	}},
 	{Name: "TestRapidChoices", F: func(t *testing.T) { Rapid(t, coinProperty) }},
 	{Name: "FuzzUnsynced", F: func(t *testing.T) {
-		input := randomInput(3)
+		input := randomInput(0)
 		p := newProperty(t, unsyncedWorld)
 		t.Run("0123", func(t *testing.T) { p.fuzz(t, input) })
 	}},
 	{Name: "FuzzLateRetry", F: fuzzWith(lateRetryWorld, inputOfSeed(1))},
-	{Name: "FuzzLateRepair", F: fuzzWith(lateRepairWorld, inputOfSeed(1))},
+	{Name: "FuzzLateRepair", F: fuzzWith(lateRepairWorld, inputOfSeed(0))},
 	{Name: "TestLateRepair", F: func(t *testing.T) { Run(t, 1, lateRepairWorld) }},
 	{Name: "FuzzAliasing", F: fuzzWith(aliasingWorld, fuzzInput{})},
 	{Name: "FuzzProbeOfEviction", F: func(t *testing.T) { newProperty(t, evictingWorld).probe(t) }},

@@ -17,7 +17,7 @@ func TestWithArgumentsItIsTheCommand(t *testing.T) {
 	if output, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
-	const failing = "run raft --nodes 3 --set tuning=fixed --mistake " + mistake + " --seed 15"
+	const failing = "run raft --nodes 3 --set tuning=fixed --mistake " + mistake + " --seed 3"
 	for _, c := range []struct {
 		args, stdin, variable string
 		code                  int

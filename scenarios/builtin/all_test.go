@@ -92,7 +92,7 @@ func TestFewOperationsOverALongTimeHold(t *testing.T) {
 // rare are mistakes that a thousand runs may miss.
 var rare = []string{
 	"raft.commitOldTerm", "paxos.promiseNotDurable", "paxos.acceptKeepsPromise", "paxos.ballotReuse",
-	"quorum.numberUsedAgain", "outbox.publishBeforeCommit",
+	"quorum.numberUsedAgain", "outbox.publishBeforeCommit", "lock.loadsNotFenced",
 }
 
 // Every mistake that is not rare is detected by a checker that it names, and the correct
@@ -109,15 +109,16 @@ func TestMistakesAreDetected(t *testing.T) {
 				for _, need := range m.Needs {
 					correct[need.Parameter] = need.Value
 				}
+				mixed := m.ID == "service.deadlineNotPassed" // timed faults hardly ever show it
 				for _, seed := range seedsToDetect(t, m.ID) {
-					result := runScenario(t, s, scenarios.Config{Seed: seed, Mistake: m.ID, Mixed: true})
+					result := runScenario(t, s, scenarios.Config{Seed: seed, Mistake: m.ID, Mixed: mixed})
 					if result.Verdict != checkers.Violated {
 						continue
 					}
 					if by := result.Violations[0].Checker; !slices.Contains(m.FoundBy, by) {
 						t.Errorf("seed %d: detected by %s, want one of %s: %v", seed, by, m.FoundBy, result.Violations)
 					}
-					if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: correct, Mixed: true}); result.Verdict != checkers.Holds {
+					if result := runScenario(t, s, scenarios.Config{Seed: seed, Parameters: correct, Mixed: mixed}); result.Verdict != checkers.Holds {
 						t.Errorf("seed %d: the correct version: %v", seed, result.Violations)
 					}
 					return

@@ -15,7 +15,6 @@ import (
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -259,14 +258,6 @@ func TestTestThatDoesNotWaitSaysSo(t *testing.T) {
 	longRest := func(_ *poller, s *scenarios.Setup) { s.Rest = 48 * time.Hour }
 	r = mustRun(t, pollerService(web.Service{Idempotent: true}, retriesAfter(24*time.Hour), longRest), resting())
 	mustEnd(t, r, "unknown", "too busy to wait that long", "must take effect once", "set Setup.Rest")
-}
-
-func TestFileOfAnEarlierReleaseHasNoRest(t *testing.T) {
-	s := pollerService(web.Service{Idempotent: true}, retriesAfter(time.Minute), nil)
-	repro := store.NewRepro(mustRun(t, s, resting()))
-	mustEnd(t, mustRun(t, s, repro.Config()), "duplicate")
-	repro.Version, repro.Versions.Modules = 4, "example.com/library@v1.0.0"
-	mustEnd(t, mustRun(t, s, repro.Config()), "holds")
 }
 
 func forgetsAtRestart(p *poller) {

@@ -1,5 +1,3 @@
-//seedbed:allow only what is printed or saved depends on the environment
-
 package redact
 
 import (

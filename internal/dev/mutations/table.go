@@ -289,7 +289,7 @@ var table = []mutation{
 	},
 	{
 		"uninjected-fault-covered", "internal/pipeline/replayer/search.go",
-		`return len(names) == 0 && !s.survey`, `return len(names) < 0 && !s.survey`,
+		`return lacksNames(e) && !s.survey`, `return false && !s.survey`,
 		[]tests{{replayer, "NoRunInjects"}},
 	},
 	{
