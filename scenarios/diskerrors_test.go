@@ -31,11 +31,14 @@ func (l *valueLog) haltOn(err error) {
 func (l *valueLog) Start(env sim.Env) {
 	l.env = env
 	file, err := env.Disk().Open("journal")
-	if errors.Is(err, storage.ErrNotExist) {
+	isNew := errors.Is(err, storage.ErrNotExist)
+	if isNew {
 		file, err = env.Disk().Create("journal")
 	}
 	l.haltOn(err)
-	l.haltOn(env.Disk().SyncDir())
+	if isNew || l.bug != "trusts the name of its file" {
+		l.haltOn(env.Disk().SyncDir())
+	}
 	l.file = file
 
 	data, err := storage.ReadAll(file)
@@ -85,7 +88,10 @@ func (l *valueLog) Receive(from sim.NodeID, m sim.Message) {
 
 func TestDefaultSearchAimsKillsAndDiskErrorsAtASingleNode(t *testing.T) {
 	const runs = 2000
-	bugs := []string{"", "trusts the page cache", "ignores a failed write", "ignores a failed read", "goes on after a short write"}
+	bugs := []string{
+		"", "trusts the page cache", "trusts the name of its file",
+		"ignores a failed write", "ignores a failed read", "goes on after a short write",
+	}
 	for _, bug := range bugs {
 		s := scenarios.New("journal", func(w *sim.World) scenarios.Setup {
 			server := w.AddNode("server", func() sim.Node { return &valueLog{bug: bug} })

@@ -101,8 +101,9 @@ func (d *draw) withDiskErrors(rules []React) []React {
 	}
 	f := d.reactToAll(among(d, "unsync", "unsync", "unsync", "shortwrite", "shortwrite", "failwrite", "readerror"), "all")
 	f.Disks = true
-	if f.Then != "shortwrite" { // which only few writes can be
-		f.Rate >>= d.N(4)
+	if f.Then != "shortwrite" && d.N(4) > 0 { // which only few writes can be
+		// Rare operations, such as the creation of a file, are then nearly always struck, and frequent writes now and then.
+		f.On, f.Lately = "even", d.partOfSpan(16<<d.N(4))
 	}
 	return append(rules, f)
 }

@@ -51,7 +51,11 @@ func (o *occasion) failWrite(p *friend.Pass) { o.harm(p, Place{Then: "writeerror
 // killUnsynced leaves a change in the page cache, where the next incarnation finds it and may take it for durable. The
 // crash comes at the last moment at which it can still undo the change.
 func (o *occasion) killUnsynced(p *friend.Pass) {
-	o.harm(p, Place{Then: "kill", After: true, Lasts: Duration(time.Millisecond)}, 0)
+	writes := 0
+	if p.Operation != "write" && o.dice.roll(2) == 1 { // the next sync may be that of a file, which saves no name
+		writes = o.someWrites()
+	}
+	o.harm(p, Place{Then: "kill", After: true, Lasts: Duration(time.Millisecond)}, writes)
 }
 
 // someWrites draws a value of [harmedLog.writes]. The count includes the write that is struck.
