@@ -78,7 +78,7 @@ type Setup struct {
 	Interleave time.Duration
 
 	// Names that timed faults may refer to. They are optional, since faults that react learn them from the run.
-	Kinds        []string // types of messages between servers
+	Kinds        []string // types of messages; some run must send each
 	Points       []string // the names that servers pass to [sim.Env.Point]
 	Alternatives []string // the names that servers pass to [sim.Env.Buggify]
 
