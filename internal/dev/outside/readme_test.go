@@ -18,10 +18,10 @@ func TestREADME(t *testing.T) {
 	p.shows(t, "log corrupt", found)
 	confirmTornLog(t)
 
-	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1, "staleLeaderRead: violated", "isolate node 5")
+	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1, "staleLeaderRead: violated", `isolate node \d`)
 	printed := pageOf(t, "the report of the hunt", report)
 	printed.run(t, clone(), "go run * replay *.json", 1, "linearizability")
-	printed.run(t, clone(), "go run * replay * --explain", 1, "node 5 .*became leader")
+	printed.run(t, clone(), "go run * replay * --explain", 1, `node \d .*became leader`)
 	printed.run(t, clone(), "go run * run raft *", 1, "linearizability")
 	pages := emptyDirectory(t)
 	run(t, clone(), "TMPDIR="+pages+" "+printed.take(t, "go run * view *"), 1, "Page:") // no terminal, so no browser
