@@ -7,23 +7,23 @@ import (
 	"regexp"
 )
 
-// knownBugRates makes the table that compares the default search with the baseline on the known bugs.
+// knownBugRates makes the table of how often the default search finds the known bugs.
 func knownBugRates(ctx context.Context, limits budget, match string) (string, error) {
 	selected, err := regexp.Compile(match)
 	if err != nil {
 		return "", err
 	}
-	var all []comparison
+	var all []sample
 	for _, b := range bugs {
 		if !selected.MatchString(b.name) {
 			continue
 		}
-		c, err := b.compare(ctx, limits)
+		found, err := b.sample(ctx, limits)
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", b.name, err)
 		}
-		fmt.Fprintf(os.Stderr, "%s: %v\n", b.name, c)
-		all = append(all, c)
+		fmt.Fprintf(os.Stderr, "%s: %v in %v\n", b.name, found, found.cpu)
+		all = append(all, found)
 	}
 	if len(all) == 0 {
 		return "", fmt.Errorf("-match %q: want a part of the name of a known bug, such as etcdraft", match)
@@ -31,28 +31,25 @@ func knownBugRates(ctx context.Context, limits budget, match string) (string, er
 	return table{meansHeader, ratesRow(fmt.Sprintf("%d known bugs", len(all)), all)}.String(), nil
 }
 
-func (b *bug) compare(ctx context.Context, limits budget) (comparison, error) {
+func (b *bug) sample(ctx context.Context, limits budget) (sample, error) {
 	temp, err := os.MkdirTemp("", "bugs")
 	if err != nil {
-		return comparison{}, err
+		return sample{}, err
 	}
 	defer os.RemoveAll(temp)
 	broken, fixed, _, err := b.buildBoth(ctx, temp)
 	if err != nil {
-		return comparison{}, err
+		return sample{}, err
 	}
-	return limits.compare(func(search string) sampler { return b.sampler(ctx, broken, fixed, search) })
+	return limits.take(b.sampler(ctx, broken, fixed))
 }
 
 // sampler returns a sampler that hunts until a seed fails. That counts only if it does not fail with the fix.
-func (b *bug) sampler(ctx context.Context, broken, fixed *testBinary, search string) sampler {
+func (b *bug) sampler(ctx context.Context, broken, fixed *testBinary) sampler {
 	const batch = 500 // runs after which the budget is looked at again
 
 	// A second worker would spend time on the seeds after the failure.
 	env := []string{"GOMAXPROCS=1"}
-	if search == baselineSearch {
-		env = append(env, "SEEDBED_SET=faults="+search)
-	}
 	return func(from, most uint64) (sample, error) {
 		seeds := min(most, batch)
 		runs, cpu, err := b.hunt(ctx, broken, from, seeds, env...)

@@ -17,26 +17,23 @@ func publishedFlaws(ctx context.Context, b budget, match string) (string, error)
 		return "", err
 	}
 	perSecond := func(s sample) string { return decimal(float64(s.failures) / s.cpu.Seconds()) }
-	rows := table{{"flaw", "failing runs", "per CPU second", "baseline", "per CPU second", "with the fix"}}
+	rows := table{{"flaw", "failing runs", "per CPU second", "with the fix"}}
 	for _, flaw := range flaws.All {
 		if !wanted.MatchString(flaw.Name) {
 			continue
 		}
 		flawed := scenarios.New(flaw.Name, flaw.Flawed)
-		c, err := b.compare(func(search string) sampler { return samplerOf(ctx, flawed, "", search) })
+		found, err := b.take(samplerOf(ctx, flawed, ""))
 		if err != nil {
 			return rows.String(), err
 		}
 		fixed := scenarios.New(flaw.Name, flaw.Fixed)
-		control, err := b.take(samplerOf(ctx, fixed, "", currentSearch))
+		control, err := b.take(samplerOf(ctx, fixed, ""))
 		if err != nil {
 			return rows.String(), err
 		}
-		fmt.Fprintf(os.Stderr, "%s: %v; with the fix: %v\n", flaw.Name, c, control[0])
-		rows = append(rows, []string{
-			flaw.Name, c.current.String(), perSecond(c.current), c.baseline.String(), perSecond(c.baseline),
-			control[0].String(),
-		})
+		fmt.Fprintf(os.Stderr, "%s: %v; with the fix: %v\n", flaw.Name, found, control)
+		rows = append(rows, []string{flaw.Name, found.String(), perSecond(found), control.String()})
 	}
 	return rows.String(), nil
 }

@@ -71,7 +71,7 @@ func unhinted(ctx context.Context, b budget, starts int, match string) (string, 
 	rows := table{{"bug", "settings that are left out", "runs without hints"}}
 	others := 0
 	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
-		runs, found, err := medianRuns(samplerOf(ctx, withoutHints(scenario), m.ID, currentSearch), b, starts)
+		runs, found, err := medianRuns(samplerOf(ctx, withoutHints(scenario), m.ID), b, starts)
 		if err != nil {
 			return err
 		}

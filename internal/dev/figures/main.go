@@ -92,7 +92,7 @@ var pageOf = map[string]string{
 }
 
 // onlyPrinted lists the tables that are on no page. They are for those who change the search or the shrinker: they
-// depend on hints, or on the first version of the search.
+// depend on hints.
 var onlyPrinted = []string{"mistakes", "rates", "bugrates", "shrinks"}
 
 // selectable lists the tables whose rows -match can select.

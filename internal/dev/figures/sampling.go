@@ -13,12 +13,6 @@ import (
 	"seedbed.example/scenarios"
 )
 
-// The profiles of faults that are compared.
-const (
-	currentSearch  = "mix"
-	baselineSearch = "swarm" // timed faults only
-)
-
 // A sample counts the runs of consecutive seeds.
 type sample struct {
 	runs, failures, unknown uint64
@@ -43,14 +37,14 @@ func (s sample) String() string {
 type sampler func(from, most uint64) (sample, error)
 
 // samplerOf returns a sampler that makes one run of the default search at a time, in this process.
-func samplerOf(ctx context.Context, scenario *scenarios.Scenario, mistake, search string) sampler {
+func samplerOf(ctx context.Context, scenario *scenarios.Scenario, mistake string) sampler {
 	garbage.CollectRarely() // as a hunt does
 	return func(seed, _ uint64) (sample, error) {
 		before, err := cpuTime()
 		if err != nil {
 			return sample{}, err
 		}
-		config := scenarios.Config{Seed: seed, Mistake: mistake, Mixed: search == currentSearch}
+		config := scenarios.Config{Seed: seed, Mistake: mistake, Mixed: true}
 		result, err := scenario.Run(ctx, config)
 		if err := errors.Join(err, ctx.Err()); err != nil {
 			return sample{}, fmt.Errorf("%s, seed %d: %w", scenario.ID, seed, err)
@@ -84,78 +78,46 @@ func (b budget) spent(s sample) bool {
 	return s.runs >= b.runs || enoughFailures || outOfTime
 }
 
-// take returns a sample of each sampler. They take turns, so that a busy computer slows them alike.
-func (b budget) take(samplers ...sampler) ([]sample, error) {
+// take samples until the budget is spent.
+func (b budget) take(next sampler) (s sample, err error) {
 	if b.runs == 0 {
-		return nil, errors.New("-max-runs 0: want at least 1")
+		return s, errors.New("-max-runs 0: want at least 1")
 	}
-	samples := make([]sample, len(samplers))
-	for done := false; !done; {
-		done = true
-		for i, next := range samplers {
-			s := &samples[i]
-			if b.spent(*s) {
-				continue
-			}
-			done = false
-			more, err := next(b.from+s.runs, b.runs-s.runs)
-			if err != nil {
-				return nil, err
-			}
-			s.runs += more.runs
-			s.failures += more.failures
-			s.unknown += more.unknown
-			s.cpu += more.cpu
+	for !b.spent(s) {
+		more, err := next(b.from+s.runs, b.runs-s.runs)
+		if err != nil {
+			return s, err
 		}
+		s.runs += more.runs
+		s.failures += more.failures
+		s.unknown += more.unknown
+		s.cpu += more.cpu
 	}
-	return samples, nil
+	return s, nil
 }
 
-// A comparison has the samples of both searches for one bug, or for one correct protocol.
-type comparison struct{ current, baseline sample }
+var meansHeader = []string{"geometric mean of", "default search"}
 
-func (c comparison) String() string {
-	return fmt.Sprintf("%v fail in %.2fs; baseline: %v in %.2fs",
-		c.current, c.current.cpu.Seconds(), c.baseline, c.baseline.cpu.Seconds())
-}
-
-func (b budget) compare(samplerFor func(search string) sampler) (comparison, error) {
-	samples, err := b.take(samplerFor(currentSearch), samplerFor(baselineSearch))
-	if err != nil {
-		return comparison{}, err
+// meansRow returns the geometric mean of a figure.
+func meansRow(title string, all []sample, figure func(sample) float64) []string {
+	var logs []float64
+	for _, s := range all {
+		logs = append(logs, math.Log(figure(s)))
 	}
-	return comparison{current: samples[0], baseline: samples[1]}, nil
-}
-
-var meansHeader = []string{"geometric mean of", "default search", "baseline", "ratio"}
-
-// meansRow returns the geometric means of a figure for both searches, and their ratio.
-func meansRow(title string, all []comparison, figure func(sample) float64) []string {
-	var currentLogs, baselineLogs []float64
-	for _, c := range all {
-		currentLogs = append(currentLogs, math.Log(figure(c.current)))
-		baselineLogs = append(baselineLogs, math.Log(figure(c.baseline)))
-	}
-	current := math.Exp(stats.Mean(currentLogs))
-	baseline := math.Exp(stats.Mean(baselineLogs))
-	return []string{title, decimal(current), decimal(baseline), decimal(current / baseline)}
+	return []string{title, decimal(math.Exp(stats.Mean(logs)))}
 }
 
 // ratesRow is the [meansRow] of failures per CPU second. It says for how many bugs that is only a guess.
-func ratesRow(bugs string, all []comparison) []string {
-	var missed [2]int
-	for _, c := range all {
-		for i, s := range []sample{c.current, c.baseline} {
-			if s.failures == 0 {
-				missed[i]++
-			}
+func ratesRow(bugs string, all []sample) []string {
+	missed := 0
+	for _, s := range all {
+		if s.failures == 0 {
+			missed++
 		}
 	}
 	row := meansRow("failures per CPU second, "+bugs, all, sample.rate)
-	for i, n := range missed {
-		if n > 0 {
-			row[1+i] += fmt.Sprintf(" (%d not found)", n)
-		}
+	if missed > 0 {
+		row[1] += fmt.Sprintf(" (%d not found)", missed)
 	}
 	return row
 }

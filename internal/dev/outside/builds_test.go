@@ -128,16 +128,15 @@ func TestSecondBuild(t *testing.T) {
 	}
 }
 
-// The schedule is one of the first release, which replayed it after go test in a package with machines.
 func TestSavedScheduleBesideMachines(t *testing.T) {
 	dir := program(t, "example.com/p")
 	const test = "go test -count=1 -run 'Holds|Counter' ."
-	run(t, dir, `from=../seedbed/testdata/released/ebdbc4f/schedules
+	run(t, dir, `from=../seedbed/testdata/released/435a3a63/schedules
 		sed 's/^package counter/package main/' $from/counter_test.go >z_test.go
 		`+test, 0)
 	run(t, dir, `mkdir -p testdata/seedbed
-		cp -r ../seedbed/testdata/released/ebdbc4f/schedules/testdata/seedbed/TestCounter testdata/seedbed
-		`+test, 1, "got 1, want 2", "8.schedule")
+		cp -r ../seedbed/testdata/released/435a3a63/schedules/testdata/seedbed/TestCounter testdata/seedbed
+		`+test, 1, "got 1, want 2", "0.schedule")
 }
 
 func TestPathThatEndsLikeATest(t *testing.T) {
