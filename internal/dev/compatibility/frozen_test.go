@@ -69,8 +69,7 @@ var openers = []opener{
 	{`(interface/test\.txt)`, testedBy("internal/dev/compatibility/testcommand_test.go")},
 }
 
-// testedBy is for a file that another test opens by its name, in the directory of a release. Of the descriptions of
-// interfaces, only those of the latest release are promised.
+// testedBy is for a file that another test opens by its name, in the directory of a release.
 func testedBy(test string) func(t *testing.T, file string) {
 	return func(t *testing.T, file string) {
 		commit, _, _ := strings.Cut(strings.TrimPrefix(file, frozen+"/"), "/")
