@@ -20,5 +20,5 @@ func TestLibraryGuide(t *testing.T) {
 	p.run(t, dir, "go test", 0, "checked: ")
 
 	replace(t, filepath.Join(dir, "server.go"), "\ts.check(s.wal.Sync())\n", "")
-	p.shows(t, `"replicas" failed: in step`, run(t, dir, "go test", 1, `MsgVote\{To:2 From:1 Term:1 LogTerm:1 Index:1\}`))
+	p.shows(t, "panic: in step", run(t, dir, "go test", 1, `MsgVote\{To:2 From:1 Term:1 LogTerm:1 Index:1\}`))
 }
