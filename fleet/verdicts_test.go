@@ -48,7 +48,7 @@ func TestAllFrontEndsAgree(t *testing.T) {
 		hasNode   bool // Maelstrom has its own clients and checks, so only worlds that differ in the server have a node
 	}{
 		{name: "sound", want: checkers.Holds, says: "reads returned a written value (none after a fault)", hasNode: true},
-		{name: "no check", want: checkers.Holds, says: "only that the system kept running"},
+		{name: "no check", want: checkers.Unknown, says: "nothing has judged the answers"},
 		{name: "check that does not count", want: checkers.Holds, says: "hecked: "},
 		{name: "own check with evidence", want: checkers.Holds, says: " orders were paid (none"},
 		{name: "own check without", want: checkers.Unknown, says: `"orders were paid" has examined nothing`},
@@ -80,6 +80,11 @@ func TestAllFrontEndsAgree(t *testing.T) {
 				want, says := world.want, world.says
 				if world.needsRuns && frontEnd.fewRuns {
 					want, says = checkers.Holds, ""
+				}
+				// A property of rapid may judge the answers by itself, and a single run only lists the gap.
+				needsNoCheck := strings.HasSuffix(frontEnd.args, "=TestRapid") || frontEnd.args == "run world"
+				if world.name == "no check" && needsNoCheck {
+					want, says = checkers.Holds, "only that the system kept running"
 				}
 				checkVerdict(t, command(frontEnd.args), want, says)
 			}
