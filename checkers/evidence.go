@@ -1,7 +1,7 @@
 package checkers
 
 import (
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/checklog"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -9,20 +9,20 @@ import (
 // needEvidence says that a checker judges the answers in a history. If that belongs to a run, a hunt then holds only if
 // some answer has depended on another operation.
 func needEvidence(h *history.History, checker string) {
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: checker, OnlyInputs: true})
+	h.NoteCheck(checklog.Check{Name: checker, OnlyInputs: true})
 }
 
 // needEvidenceFor is needEvidence for linearizability. A model of the user's may give objects an initial value.
 func needEvidenceFor(h *history.History, model models.Model) {
 	_, builtIn := models.Find(model.ID)
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "linearizability", Preloaded: !builtIn})
+	h.NoteCheck(checklog.Check{Name: "linearizability", Preloaded: !builtIn})
 }
 
 // needOperations says that each objective holds only if its time has had an operation.
 func needOperations(h *history.History, objectives []Objective) {
-	var windows []friend.Window
+	var windows []checklog.Window
 	for _, o := range objectives {
-		windows = append(windows, friend.Window{Has: o.covers})
+		windows = append(windows, checklog.Window{Has: o.covers})
 	}
-	friend.Of(h).NoteWindows(windows)
+	h.NoteWindows(windows)
 }

@@ -11,7 +11,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/textfile"
@@ -153,7 +152,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			if outputs.html != "" || porcupine != "" {
 				checked.History = q.Prepared(recording.History)
-				checked.Faults = friend.Of(recording).Faults()
+				checked.Faults = recording.Faults()
 				checked.Initial = checked.History.Len() - recording.History.Len()
 			}
 			unwritten := a.writeCheckPages(c.Context(), checked, &outputs.html, &porcupine)

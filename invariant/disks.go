@@ -9,9 +9,9 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // A failure is what a promise has to survive. The zero value is none.
@@ -56,8 +56,8 @@ func (c *checker) disksOf(server sim.NodeID) *serverDisks {
 
 // isJudged reports whether a server must keep its word after a power failure. Nobody knows what a damaged disk has lost.
 func (c *checker) isJudged(server sim.NodeID) bool {
-	disk := c.world.Disk(server)
-	return !c.disksOf(server).impossible && !disk.Corrupt() && !friend.Of(disk).LostSector()
+	disk := friend.Of(c.world).DiskOf(server)
+	return !c.disksOf(server).impossible && !disk.Corrupt() && !disk.LostSector()
 }
 
 func (c *checker) mayFlip(server sim.NodeID) bool {
@@ -65,7 +65,9 @@ func (c *checker) mayFlip(server sim.NodeID) bool {
 }
 
 // version changes whenever the synced data of a server may have.
-func (c *checker) version(server sim.NodeID) int { return friend.Of(c.world.Disk(server)).Operations() }
+func (c *checker) version(server sim.NodeID) int {
+	return friend.Of(c.world).DiskOf(server).Operations()
+}
 
 // slot returns where the second node of a server is kept for a failure.
 func (c *checker) slot(server sim.NodeID, f failure) *second {
@@ -88,7 +90,7 @@ func (c *checker) startSecond(server sim.NodeID, f failure) *second {
 	if !c.isJudged(server) {
 		return s
 	}
-	var disk *storage.Simulated
+	var disk *simdisk.Disk
 	disk, s.damage = c.diskAfter(server, f)
 	c.charge(disk)
 
@@ -122,14 +124,14 @@ func (c *checker) blankNode(server sim.NodeID) sim.Node {
 	disks := c.disksOf(server)
 	if !disks.blank.started && !disks.impossible {
 		disks.blank.started = true
-		disks.blank.node, _ = c.engine.SecondNode(server, friend.Of(c.world.Disk(server)).Blank())
+		disks.blank.node, _ = c.engine.SecondNode(server, friend.Of(c.world).DiskOf(server).Blank())
 	}
 	return disks.blank.node
 }
 
 // diskAfter returns what a failure would leave of a server's disk, and says which bit has flipped, if any.
-func (c *checker) diskAfter(server sim.NodeID, f failure) (disk *storage.Simulated, damage string) {
-	disk = friend.Of(c.world.Disk(server)).AfterCrash()
+func (c *checker) diskAfter(server sim.NodeID, f failure) (disk *simdisk.Disk, damage string) {
+	disk = friend.Of(c.world).DiskOf(server).AfterCrash()
 	if f.flipped != server {
 		return disk, ""
 	}
@@ -147,6 +149,6 @@ func (c *checker) diskAfter(server sim.NodeID, f failure) (disk *storage.Simulat
 	// What was written last is mostly at the end, and damage there is the easiest to mistake for a torn write.
 	last := min(size, 16<<draw.N(10))
 	offset := size - 1 - draw.N(last)
-	friend.Of(disk).Flip(file, int(offset), 1<<draw.N(8))
+	disk.Flip(file, int(offset), 1<<draw.N(8))
 	return disk, fmt.Sprintf("a bit flipped at offset %d of its file %q, which has %s", offset, file, prose.Count(size, "byte"))
 }

@@ -6,9 +6,9 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // An engine is what a world offers to invariants: see [friend.Of].
@@ -29,8 +29,8 @@ type engine interface {
 	WantSecondNodes()
 	WithoutSecondNode(server sim.NodeID) string
 	MayRot(server sim.NodeID) bool
-	SecondNode(server sim.NodeID, disk *storage.Simulated) (sim.Node, error)
-	OwnSecondNode(server sim.NodeID, disk *storage.Simulated) (sim.Node, error)
+	SecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, error)
+	OwnSecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, error)
 	RefuseSecondNodes(server sim.NodeID)
 	SamplesInvariants() bool
 	NoteSampledFailure()

@@ -1,8 +1,8 @@
 package invariant
 
 import (
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // A second node for each message would make a run ten times as slow. A search has many runs, so each takes a sample. Like
@@ -78,7 +78,7 @@ func (s *sampler) classOf(rule string, occasion send, isNew bool) *occasionClass
 }
 
 // charge counts the cost of a second node that is started on a disk.
-func (c *checker) charge(disk *storage.Simulated) {
+func (c *checker) charge(disk *simdisk.Disk) {
 	c.spent += eventsPerStart
 	root := disk.Root()
 	for _, name := range root.Names() {

@@ -67,9 +67,8 @@ func limit(d time.Duration) time.Duration { return min(max(d, 0), MaxLatency) }
 // quantiles is the number of quantiles that a message's latency is drawn from.
 const quantiles = 1 << 20
 
-// sample returns the u-th of all quantiles, where the 0th is the lowest
-// latency.
-func (l Latency) sample(u uint64) time.Duration {
+// Quantile returns the u-th of 2^20 quantiles, of which the 0th is the lowest latency.
+func (l Latency) Quantile(u uint64) time.Duration {
 	switch l.shape {
 	case uniform:
 		return l.base + l.spread*time.Duration(u)/(quantiles-1)
@@ -180,4 +179,4 @@ func badLatency(text string) error {
 }
 
 // Draw returns a random latency.
-func (l Latency) Draw(random *choice.Stream) time.Duration { return l.sample(random.N(quantiles)) }
+func (l Latency) Draw(random *choice.Stream) time.Duration { return l.Quantile(random.N(quantiles)) }

@@ -118,7 +118,7 @@ func (r *run) obstacle(halting []sim.NodeID) string {
 	working, others := r.dependencies()
 	for _, id := range others {
 		inCore := slices.Contains(r.core, id)
-		if !inCore && !r.setup.RestDown && friend.Of(r.world.Network()).SinglesOut(int(id)) {
+		if !inCore && !r.setup.RestDown && friend.Of(r.world).Net().SinglesOut(int(id)) {
 			return "while Setup.Heal leaves a fault on the links of a server outside the core"
 		}
 		// RestDown leaves no server to spare, and may have left one in the core that was to exit.

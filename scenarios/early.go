@@ -3,7 +3,6 @@ package scenarios
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/history"
 )
 
@@ -51,7 +50,7 @@ func (r *run) lookUntil(end time.Duration) {
 		}
 		// A look is no evidence for a run that holds, so it gets a history that tells the world nothing.
 		prefix := *w.History()
-		friend.Of(&prefix).SetChecks(nil)
+		prefix.SetChecks(nil)
 		for _, wrong := range r.early {
 			w.CatchPanic("the check", func() { r.doomed = r.doomed || wrong(&prefix) })
 		}

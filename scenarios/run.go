@@ -173,7 +173,7 @@ func (r *run) prepare(result *Result) error {
 		w.Network().Impose(network.Condition{Ordered: true})
 	}
 	w.Interleave(r.setup.Interleave)
-	friend.Of(w.Network()).LimitDelays(r.setup.MaxDelay)
+	friend.Of(w).Net().LimitDelays(r.setup.MaxDelay)
 	r.readiness.pending = r.setup.Ready != nil
 	r.expectStarts()
 	r.startClients()

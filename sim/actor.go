@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -82,7 +83,7 @@ type actor struct {
 	api         friend.API // nil unless it stands in for an outside API
 
 	clock   clock.Clock
-	disk    *storage.Simulated
+	disk    *simdisk.Disk
 	remains *remains                  // see keptRemains
 	outcome uint64                    // see [friendWorld.RedrawCrashes]
 	cached  bool                      // it was killed and is no machine, so only its page cache is left
@@ -308,13 +309,13 @@ func (a *actor) Disk() storage.Disk {
 	return a.simulatedDisk()
 }
 
-func (a *actor) simulatedDisk() *storage.Simulated {
+func (a *actor) simulatedDisk() *simdisk.Disk {
 	if a.disk == nil {
-		a.disk = storage.New(diskChoices{a}, a.name, diskHost{a})
+		a.disk = simdisk.New(diskChoices{a}, a.name, diskHost{a})
 		a.disk.SetConditions(a.world.options.Disk)
-		friend.Of(a.disk).SetClock(a.localNow)
+		a.disk.SetClock(a.localNow)
 		if a.world.trace != nil {
-			friend.Of(a.disk).ObserveOperations(a.traceDisk)
+			a.disk.ObserveOperations(a.traceDisk)
 		}
 	}
 	return a.disk

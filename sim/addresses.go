@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/subnet"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // addresses are the changes of address in a world. No address is given out twice.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A blackhole is a TCP connection whose packets are all lost.

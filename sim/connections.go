@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // connections are the faults of single connections.

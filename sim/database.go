@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A database is a server that package postgres has added.

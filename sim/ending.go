@@ -4,8 +4,6 @@ import (
 	"errors"
 	"slices"
 	"time"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // An Ending says how one start of a server has ended.
@@ -61,7 +59,7 @@ func (w friendWorld) HasDamagedDisk(id NodeID) bool {
 	if a.lives != nil && a.lives.Damaged {
 		return true
 	}
-	return a.disk != nil && (a.disk.Corrupt() || friend.Of(a.disk).LostSector())
+	return a.disk != nil && (a.disk.Corrupt() || a.disk.LostSector())
 }
 
 var errExitedWell = errors.New("exit status 0")

@@ -5,9 +5,8 @@ import (
 	"cmp"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim/choice"
 )
 
@@ -15,7 +14,7 @@ import (
 type eventFacts struct {
 	byEvent map[uint64]any
 	kept    int // bytes of data
-	waits   []*vfs.Wait
+	waits   []*simdisk.Wait
 	missing []missingFile
 	renamed map[fileOfNode]string // the current names of files
 	offers  map[choice.Key]uint64 // the number of choices about each fault that a machine offers; Index is 0 in the keys
@@ -59,7 +58,7 @@ func (f *eventFacts) keep(data []byte) []byte {
 }
 
 // followRenames gives an operation of a node the current name of its file. The disk reports the one by which it was opened.
-func (f *eventFacts) followRenames(node NodeID, o *vfs.Operation) {
+func (f *eventFacts) followRenames(node NodeID, o *simdisk.Operation) {
 	file := fileOfNode{node, o.File}
 	switch {
 	case o.Op == "write" || o.Op == "read" || o.Op == "sync" || o.Op == "truncate":
@@ -81,7 +80,7 @@ func (a *actor) awaitDisk(d time.Duration) bool {
 	if w.trace == nil || !a.program.busy() {
 		return a.program.sleep(d)
 	}
-	wait := &vfs.Wait{Node: int(a.id), After: uint64(len(w.trace.Events)), Cause: w.cause}
+	wait := &simdisk.Wait{Node: int(a.id), After: uint64(len(w.trace.Events)), Cause: w.cause}
 	w.facts.waits = append(w.facts.waits, wait)
 	a.program.sleep(d)
 	wait.Until, wait.Resumed = uint64(len(w.trace.Events)), w.cause
@@ -89,7 +88,7 @@ func (a *actor) awaitDisk(d time.Duration) bool {
 }
 
 // DiskWaits returns those of the programs of a recorded run.
-func (w friendWorld) DiskWaits() []*vfs.Wait { return w.facts.waits }
+func (w friendWorld) DiskWaits() []*simdisk.Wait { return w.facts.waits }
 
 // MissingFiles returns those of the programs of a recorded run.
 func (w friendWorld) MissingFiles() []missingFile { return w.facts.missing }
@@ -98,12 +97,12 @@ func (w friendWorld) MissingFiles() []missingFile { return w.facts.missing }
 func (w *World) notePacket(sent uint64, from, to NodeID, m Message) {
 	switch m := m.(type) {
 	case *tcp.Segment:
-		packet := &friend.Packet{From: m.From, To: m.To, Seq: m.Seq, Bytes: len(m.Data), SYN: m.SYN, ACK: m.Ack != 0, RST: m.RST}
+		packet := &tcp.Packet{From: m.From, To: m.To, Seq: m.Seq, Bytes: len(m.Data), SYN: m.SYN, ACK: m.Ack != 0, RST: m.RST}
 		if len(m.Data) > 0 && (w.actor(from).database != nil || w.actor(to).database != nil) {
 			packet.Data = w.facts.keep(m.Data)
 		}
 		w.facts.add(sent, packet)
-	case interface{ Packet() friend.Packet }: // a datagram, whose type exists only on Linux
+	case interface{ Packet() tcp.Packet }: // a datagram, whose type exists only on Linux
 		packet := m.Packet()
 		packet.Datagram = w.facts.keep(packet.Datagram)
 		w.facts.add(sent, &packet)
@@ -111,14 +110,14 @@ func (w *World) notePacket(sent uint64, from, to NodeID, m Message) {
 }
 
 // DiskOperation returns what has happened in a disk event, or nil for another event.
-func (w friendWorld) DiskOperation(event uint64) *vfs.Operation {
-	o, _ := w.facts.byEvent[event].(*vfs.Operation)
+func (w friendWorld) DiskOperation(event uint64) *simdisk.Operation {
+	o, _ := w.facts.byEvent[event].(*simdisk.Operation)
 	return o
 }
 
 // Packet returns the segment or datagram of a send event, or nil if its message is none.
-func (w friendWorld) Packet(event uint64) *friend.Packet {
-	p, _ := w.facts.byEvent[event].(*friend.Packet)
+func (w friendWorld) Packet(event uint64) *tcp.Packet {
+	p, _ := w.facts.byEvent[event].(*tcp.Packet)
 	return p
 }
 

@@ -7,7 +7,8 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim/history"
 )
 
@@ -27,7 +28,7 @@ func (w *World) Examined(what string, n int) {
 // examination is what the checks of a world have examined so far.
 type examination struct {
 	evidence.Evidence
-	history                  friend.HistoryChecks
+	history                  checklog.Log
 	assertions               uint64                // apart from the items, since there may be one for each event
 	byName                   [mostNames]namedCount // of those; an array, since the goroutines of machines must not allocate here
 	answered                 bool                  // a server has sent something to a client
@@ -203,11 +204,11 @@ func (w *World) addDamagedWrites(all *evidence.Evidence) {
 	used := false
 	item := evidence.Item{What: evidence.DamagedWrites}
 	for _, a := range w.actors[1:] {
-		if a.disk == nil || a.client != 0 || a.isMachine() || friend.Of(a.disk).Idle() {
+		if a.disk == nil || a.client != 0 || a.isMachine() || a.disk.Idle() {
 			continue
 		}
 		used = true
-		if friend.Of(a.disk).Damaged() {
+		if a.disk.Damaged() {
 			item.Count = 1
 		}
 	}
@@ -224,7 +225,7 @@ func (w *World) addAnswers(all *evidence.Evidence) {
 	}
 	reads := evidence.Item{Check: check.Name, What: evidence.Reads}
 	others := evidence.Item{Check: check.Name, What: evidence.Answers}
-	for i := range friend.Of(&w.history).Telling(check.Preloaded) {
+	for i := range w.history.Telling(check.Preloaded) {
 		op := &w.history.Operations()[i]
 		in, isInput := op.Input.(history.Input)
 		switch {

@@ -5,16 +5,16 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network"
+	"seedbed.example/internal/simnet"
 )
 
 // transmit hands a message to the network, with the fate that a watcher has given it. Pass may be nil.
-func (a *actor) transmit(now time.Duration, receiver *actor, kind, bytes int, pass *friend.Pass) network.Delivery {
+func (a *actor) transmit(now time.Duration, receiver *actor, kind, bytes int, pass *friend.Pass) simnet.Delivery {
 	w := a.world
 	if pass == nil {
 		return w.network.Send(now, int(a.id), int(receiver.id), kind, bytes)
 	}
-	delivery, undelayed := friend.Of(w.network).SendFated(now, int(a.id), int(receiver.id), kind, bytes, pass.Fate)
+	delivery, undelayed := w.network.SendFated(now, int(a.id), int(receiver.id), kind, bytes, pass.Fate)
 	w.lastFlight = friend.Flight{Event: w.queue.seq, Undelayed: undelayed} // its arrival is queued next
 	return delivery
 }

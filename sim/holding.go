@@ -4,9 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/network"
+	"seedbed.example/internal/simnet"
 )
 
 // This file moves messages and timers between the queues of the world and the backlogs of a conductor.
@@ -48,7 +47,7 @@ func (c *conductor) holdAll() {
 }
 
 // holdSent takes a message that the network has accepted, with the lowest latency of its link.
-func (c *conductor) holdSent(p packet, o *provenance, now time.Duration, d *network.Delivery) {
+func (c *conductor) holdSent(p packet, o *provenance, now time.Duration, d *simnet.Delivery) {
 	for i := range d.Copies {
 		in := &input{packet: p, origin: o, earliest: now + d.Delay[i]}
 		in.latest = c.latest(in, now, c.free)
@@ -73,7 +72,7 @@ func (c *conductor) latest(in *input, sent time.Duration, free steplist.Freedoms
 
 // slowest returns the highest latency that a message has without a fault.
 func (c *conductor) slowest(p *packet) time.Duration {
-	return friend.Of(c.world.network).Slowest(int(p.from.Node()), int(p.to.Node()), c.world.kinds.all[p.kind].network)
+	return c.world.network.Slowest(int(p.from.Node()), int(p.to.Node()), c.world.kinds.all[p.kind].network)
 }
 
 func (c *conductor) holdMessage(in *input) {
@@ -82,7 +81,7 @@ func (c *conductor) holdMessage(in *input) {
 	in.order = c.inputs
 	if !in.local() {
 		in.optional = c.free.Loss
-		in.ordered = friend.Of(w.network).Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
+		in.ordered = w.network.Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
 	}
 	if w.trace != nil && !in.local() {
 		w.steps.account.Deliveries[p.sent] = c.deliveryOf(in)

@@ -2,8 +2,6 @@ package sim
 
 import (
 	"time"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // killEvent is recorded as a [HaltEvent] with this name.
@@ -40,7 +38,7 @@ func (a *actor) kill(at time.Duration) {
 	w := a.world
 	event := a.die(at, killEvent, "SIGKILL")
 	if a.disk != nil {
-		friend.Of(a.disk).Kill()
+		a.disk.Kill()
 	}
 	if a.program != nil {
 		cause := w.cause

@@ -11,7 +11,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/machine"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,
@@ -24,7 +24,7 @@ import (
 // exits with a nonzero code, it is started again after [Options.RestartAfter]: see [World.AwaitPrograms].
 //
 // A panic that ends the program is a violation, unless it carries an error that the disk has returned since the program
-// started, or the disk is [storage.Simulated.Corrupt]. In these cases the program is started again. The same holds for a
+// started, or the disk has harmed synced data silently. In these cases the program is started again. The same holds for a
 // panic of a handler that an HTTP or gRPC server recovers, whose checker is "recovered panic".
 //
 // The program has the environment of a container, and none of the test's variables. Its os.Args[0] is the name of the

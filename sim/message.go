@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/network"
+	"seedbed.example/internal/simnet"
 )
 
 // A packet is a message in flight.
@@ -90,7 +90,7 @@ func (a *actor) sendAny(from, to NodeID, m Message, kind int, pass *friend.Pass)
 	receiver := w.actors[to.Node()]
 	now := a.localNow()
 	a.countSend(receiver, m)
-	delivery := network.Delivery{Copies: 1} // messages to oneself arrive at once
+	delivery := simnet.Delivery{Copies: 1} // messages to oneself arrive at once
 	if receiver != a {
 		delivery = a.transmit(now, receiver, w.kinds.all[kind].network, sizeOf(m), pass)
 		a.hashSend(now, receiver, kind, delivery.Copies)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 )
 
 // AtPasses calls f before each operation of a server. F, and the functions that it adds to [friend.Pass.Done], run inside
@@ -65,7 +66,7 @@ func (a *actor) announce(server *actor, operation friend.Pass) *friend.Pass {
 	if a.crashAt != planned { // a watcher that only looks must not change the run
 		a.crashIfDue()
 	}
-	if len(p.Done) == 0 && p.Fate == (friend.Fate{}) {
+	if len(p.Done) == 0 && p.Fate == (simnet.Fate{}) {
 		return nil
 	}
 	return new(*p) // the operation may block while others are announced

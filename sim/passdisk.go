@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -38,7 +38,7 @@ func (a *actor) onDisk(operation string, reach reach, do func()) {
 }
 
 // Settled lets package wal skip a sync, as on a disk that is not watched.
-func (d watchedDisk) Settled() bool { return friend.Of(d.a.disk).Settled() }
+func (d watchedDisk) Settled() bool { return d.a.disk.Settled() }
 
 func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
 	if err != nil {
@@ -125,7 +125,7 @@ const (
 
 func reachOf(offset, length int64) reach {
 	switch {
-	case offset%vfs.BlockSize+length > vfs.BlockSize:
+	case offset%simdisk.BlockSize+length > simdisk.BlockSize:
 		return severalBlocks
 	case offset%storage.SectorSize+length > storage.SectorSize:
 		return severalSectors

@@ -20,9 +20,9 @@ import (
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/subnet"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // A linuxProgram is one life of a machine: a Go program on a simulated Linux. Its goroutines run within
@@ -174,7 +174,7 @@ func (p *linuxProgram) run(what string) {
 	turn.OneIn, turn.Salt = p.rareSites()
 	p.pause = time.Duration(turn.Pause)
 	if p.disk != nil {
-		friend.Of(p.disk).Run()
+		p.disk.Run()
 	}
 	p.turn.Store(true)
 	next, points := p.running.Run(turn)
@@ -318,7 +318,7 @@ func (p *linuxProgram) NewTimer(f func()) tcp.Timer {
 }
 
 // Disk implements [linux.Host].
-func (p *linuxProgram) Disk() *storage.Simulated { return p.simulatedDisk() }
+func (p *linuxProgram) Disk() *simdisk.Disk { return p.simulatedDisk() }
 
 // Nodes implements [linux.Host].
 func (p *linuxProgram) Nodes() []string {

@@ -108,7 +108,7 @@ func (p *linuxProgram) checkStores(call *linux.Call) {
 
 // overdrawn reports whether a store of a server has found no space, which counts as a failure of its disk.
 func (p *linuxProgram) overdrawn() bool {
-	if p.disk == nil || p.process != nil || !friend.Of(p.disk).Overdrawn() {
+	if p.disk == nil || p.process != nil || !p.disk.Overdrawn() {
 		return false
 	}
 	p.failed, p.lives.DiskFailed, p.lives.Damaged = true, true, true

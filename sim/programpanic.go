@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/crashloop"
 )
 
@@ -37,7 +36,7 @@ func (p *linuxProgram) carriesDiskError(text string) bool {
 // other error the files are as a kill could have left them.
 func (p *linuxProgram) noteDiskError() {
 	p.failed, p.lives.DiskFailed = true, true
-	disk := friend.Of(p.simulatedDisk())
+	disk := p.simulatedDisk()
 	if disk.Failures() > 0 || disk.LostSector() {
 		p.lives.Damaged = true
 	}

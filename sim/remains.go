@@ -3,14 +3,13 @@ package sim
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // remains are what a server has stored, if the run keeps that: see [surroundings.Run.KeepRemains].
 type remains struct {
 	Crashes []diskAtCrash  // the last few
-	Files   *storage.Inode // at the end of the run; nil if it has no disk
+	Files   *simdisk.Inode // at the end of the run; nil if it has no disk
 	Dump    []byte         // nil unless it is a database
 	Err     error          // why a database has no dump
 }
@@ -18,7 +17,7 @@ type remains struct {
 // A diskAtCrash is a disk as a crash has left it. A program that starts again may repair or overwrite that.
 type diskAtCrash struct {
 	At    time.Duration
-	Files *storage.Inode
+	Files *simdisk.Inode
 }
 
 // Remains returns what a server has stored, after the world is closed.
@@ -45,7 +44,7 @@ func (a *actor) keepCrashedDisk(at time.Duration) {
 	if kept == nil {
 		return
 	}
-	kept.Crashes = append(kept.Crashes, diskAtCrash{at, friend.Of(a.disk).CopyFiles()})
+	kept.Crashes = append(kept.Crashes, diskAtCrash{at, a.disk.CopyFiles()})
 	kept.Crashes = kept.Crashes[max(0, len(kept.Crashes)-most):]
 }
 
@@ -58,7 +57,7 @@ func (w *World) keepRemains() {
 		case a.database != nil:
 			kept.Dump, kept.Err = a.database.Dump()
 		case a.disk != nil:
-			kept.Files = friend.Of(a.disk).CopyFiles()
+			kept.Files = a.disk.CopyFiles()
 		}
 	}
 }

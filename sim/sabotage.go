@@ -2,8 +2,6 @@ package sim
 
 import (
 	"maps"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // saboteur is what package scenarios has imposed on an actor in order to break a run on purpose.
@@ -20,7 +18,7 @@ func (w friendWorld) SnapshotDisk(id NodeID) (restore func()) {
 	if a.database != nil {
 		return a.database.Snapshot()
 	}
-	restoreDisk := friend.Of(a.simulatedDisk()).Snapshot()
+	restoreDisk := a.simulatedDisk().Snapshot()
 
 	// The files of a command are copied only once, so the machine must also forget those that came later.
 	var installer *Command
@@ -39,7 +37,7 @@ func (w friendWorld) SnapshotDisk(id NodeID) (restore func()) {
 // UsesDisk reports whether a server has ever read or changed something durable.
 func (w friendWorld) UsesDisk(id NodeID) bool {
 	a := w.actor(id)
-	return a.database != nil || a.disk != nil && !friend.Of(a.disk).Idle()
+	return a.database != nil || a.disk != nil && !a.disk.Idle()
 }
 
 // Reboot crashes a server and starts it again. It calls whileOff in between.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -91,7 +91,7 @@ func (w friendWorld) MayRot(server NodeID) bool { return w.second.allows("bitrot
 
 // SecondNode starts a node of a server on a disk, apart from the run: what it sends, logs and asserts goes nowhere. The error
 // says that it has halted or panicked.
-func (w friendWorld) SecondNode(server NodeID, disk *storage.Simulated) (Node, error) {
+func (w friendWorld) SecondNode(server NodeID, disk *simdisk.Disk) (Node, error) {
 	twin := w.second.twin
 	twin.now = w.now
 	a := twin.actor(server)
@@ -107,7 +107,7 @@ func (w friendWorld) SecondNode(server NodeID, disk *storage.Simulated) (Node, e
 
 // OwnSecondNode is like SecondNode, but the node has the variables and hooks of this world, as it would after a real restart.
 // That may disturb the run, so the caller must end it.
-func (w friendWorld) OwnSecondNode(server NodeID, disk *storage.Simulated) (Node, error) {
+func (w friendWorld) OwnSecondNode(server NodeID, disk *simdisk.Disk) (Node, error) {
 	a := w.actor(server)
 	return w.startApart(a, disk, func() Node {
 		node := a.newNode()
@@ -146,7 +146,7 @@ func (w friendWorld) NeedsThoroughRun() bool {
 }
 
 // startApart starts a node with the address and the clocks of an actor.
-func (w *World) startApart(a *actor, disk *storage.Simulated, newNode func() Node) (node Node, err error) {
+func (w *World) startApart(a *actor, disk *simdisk.Disk, newNode func() Node) (node Node, err error) {
 	env := &apartEnv{actor: a, now: max(w.now, a.localNow()), disk: disk}
 	w.second.muted, w.second.started = true, true
 	defer func() { w.second.muted = false }()
@@ -166,7 +166,7 @@ func (w *World) startApart(a *actor, disk *storage.Simulated, newNode func() Nod
 
 	// A node may leave its recovery to a timer. Any further timer could repair what the crash has lost.
 	const mostTimers = 8
-	for fired := 0; fired < mostTimers && len(files) > 0 && !friend.Of(disk).Opened(); fired++ {
+	for fired := 0; fired < mostTimers && len(files) > 0 && !disk.Opened(); fired++ {
 		env.fireTimer()
 	}
 	return node, nil
@@ -176,7 +176,7 @@ func (w *World) startApart(a *actor, disk *storage.Simulated, newNode func() Nod
 type apartEnv struct {
 	actor  *actor
 	now    time.Duration
-	disk   *storage.Simulated
+	disk   *simdisk.Disk
 	timers []*apartTimer
 	draws  *choice.Stream
 }

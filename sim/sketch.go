@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 )
 
@@ -17,7 +16,7 @@ func (w friendWorld) Sketches() *sketch.Recording { return w.sketches }
 // recordSketches begins the recording for the picture of the cluster.
 func (w *World) recordSketches() {
 	w.sketches = sketch.NewRecording(w.nameForSketch)
-	friend.Of(w.network).WatchCuts(func(handle uint64, from, to []int, begins bool) {
+	w.network.WatchCuts(func(handle uint64, from, to []int, begins bool) {
 		w.sketches.Cut(w.now, handle, from, to, begins)
 	})
 }

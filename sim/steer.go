@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steer"
 )
@@ -79,7 +78,7 @@ func (s steered) note(m steer.Message, kind, format string) {
 func (s steered) keepsOrder(e event) bool {
 	w := s.world
 	p := &w.inFlight.values[e.ref]
-	return friend.Of(w.network).Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
+	return w.network.Ordered(int(p.from.Node()), int(p.to.Node()), w.kinds.all[p.kind].network)
 }
 
 // find returns the event that delivers a message.

@@ -66,7 +66,7 @@ func (w friendWorld) UseSteps(list *steplist.List) {
 		l.lastID = max(l.lastID, list.Steps[i].ID)
 	}
 	w.steps, w.options.Choices = l, l
-	friend.Of(w.network).SetSource(l)
+	w.network.SetSource(l)
 	w.WatchDisks()
 	w.AtMessages(l.pass) // before those of faults, which may interrupt the handler
 }

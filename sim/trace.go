@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
-	"seedbed.example/network"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/simnet"
 )
 
 // A Trace is a record of all events of a run.
@@ -231,7 +231,7 @@ func (w *World) NoteFault(name, detail string) (ended func()) {
 
 // traceSend records that m was sent and what the network does to it. It returns
 // the ID of the event.
-func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message, spoiled bool, kind int, delivery *network.Delivery) uint64 {
+func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message, spoiled bool, kind int, delivery *simnet.Delivery) uint64 {
 	name, detail := w.kinds.all[kind].name, w.describe(m)
 	if delivery.Corruption != 0 && !spoiled {
 		detail += ", arrives as " + w.describe(arrives)
@@ -257,7 +257,7 @@ func (w *World) traceSend(at time.Duration, from, to NodeID, m, arrives Message,
 }
 
 // traceDisk records a disk operation.
-func (a *actor) traceDisk(o vfs.Operation) {
+func (a *actor) traceDisk(o simdisk.Operation) {
 	detail := o.Subject()
 	if o.Bytes > 0 {
 		detail = fmt.Sprintf("%s, %d bytes", detail, o.Bytes)

@@ -12,6 +12,7 @@ import (
 
 	"seedbed.example/clock"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -217,11 +218,11 @@ func TestDropIsCausedBySend(t *testing.T) {
 		setUp   func(w *sim.World)
 		detail  string
 	}{
-		"when it is sent": {sim.Options{}, func(w *sim.World) { w.Network().Impose(network.Condition{Cut: true}) }, network.Cut.String()},
+		"when it is sent": {sim.Options{}, func(w *sim.World) { w.Network().Impose(network.Condition{Cut: true}) }, simnet.Cut.String()},
 		"in flight": {sim.Options{}, func(w *sim.World) {
 			w.Network().SetLatency(network.Constant(time.Second))
 			w.At(time.Millisecond, func() { w.Network().Impose(network.Condition{Cut: true}) })
-		}, network.Cut.String()},
+		}, simnet.Cut.String()},
 		"when it arrives": {sim.Options{}, func(w *sim.World) { w.At(0, func() { w.Crash(1) }) }, "receiver is down"},
 	} {
 		c.options.Record = true

@@ -12,6 +12,8 @@ import (
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -73,7 +75,7 @@ type World struct {
 	agenda        queue // timers and actions; most are far ahead, and would make queue deeper
 	hash          Hash
 	delaysEnd     time.Duration // set by EndDelays, or 0
-	network       *network.Network
+	network       *simnet.Network
 	actors        []*actor // by node number; actors[0] is unused
 	clients       []NodeID // in the order in which they were added
 	kinds         kinds
@@ -175,18 +177,18 @@ func NewWorld(options Options) *World {
 	if options.Context == nil {
 		options.Context = context.Background()
 	}
-	w := &World{options: options, network: network.New(options.Choices), actors: make([]*actor, 1, 16), monitor: options.Monitor}
+	w := &World{options: options, network: simnet.New(options.Choices), actors: make([]*actor, 1, 16), monitor: options.Monitor}
 	w.friend = friendWorld{w}
 	w.tallyFrom = options.EventLimit - min(tallyEvents, options.EventLimit/10)
 	if w.monitor == nil {
 		w.monitor = new(Monitor)
 	}
 	w.unwatch = w.monitor.stopWith(options.Context)
-	friend.Of(&w.history).SetChecks(&w.examined.history)
-	w.register = friend.Of(w.network).Number
-	w.sendIntact = friend.Of(w.network).SendIntact
-	friend.Of(w.network).WatchFaults(w.markFault)
-	friend.Of(w.network).WatchKinds(w.friend.ExpectKind)
+	w.history.SetChecks(&w.examined.history)
+	w.register = w.network.Number
+	w.sendIntact = w.network.SendIntact
+	w.network.WatchFaults(w.markFault)
+	w.network.WatchKinds(w.friend.ExpectKind)
 	w.queue.heap, w.agenda.heap, w.kinds.all = make([]event, 0, 32), make([]event, 0, 64), make([]kind, 0, 16)
 	w.kinds.grow()
 	w.inFlight.reserve(32)
@@ -251,7 +253,10 @@ func (w *World) Node(id NodeID) Node { return w.actor(id).node }
 func (w *World) Name(id NodeID) string { return w.actor(id).name }
 
 // Disk returns a node's disk, for faults and tests.
-func (w *World) Disk(id NodeID) *storage.Simulated { return w.actor(id).simulatedDisk() }
+func (w *World) Disk(id NodeID) *storage.Simulated { return storage.Of(w.actor(id).simulatedDisk()) }
+
+// DiskOf is [World.Disk] with all methods.
+func (w friendWorld) DiskOf(id NodeID) *simdisk.Disk { return w.actor(id).simulatedDisk() }
 
 // BaseDisk returns [Options.Disk]: how disks behave while no fault affects them.
 func (w *World) BaseDisk() storage.Conditions { return w.options.Disk }
@@ -260,7 +265,10 @@ func (w *World) BaseDisk() storage.Conditions { return w.options.Disk }
 func (w *World) SetBaseDisk(c storage.Conditions) { w.options.Disk = c }
 
 // Network returns the network, for faults and tests.
-func (w *World) Network() *network.Network { return w.network }
+func (w *World) Network() *network.Network { return network.Of(w.network) }
+
+// Net is [World.Network] with all methods.
+func (w friendWorld) Net() *simnet.Network { return w.network }
 
 // History returns the operations that clients have recorded with
 // [Process.Invoke].
@@ -443,7 +451,7 @@ func (w *World) Close() {
 		w.recordOutput()
 		w.recordLastStates()
 	}
-	friend.Of(&w.history).SetChecks(nil)
+	w.history.SetChecks(nil)
 	for _, a := range w.actors[1:] {
 		if p := a.process; p != nil {
 			a.process, a.state = nil, down

@@ -36,7 +36,7 @@ func hookPlans(rt *rapid.T, w *sim.World, hook planHook) (unhook func()) {
 		own := drawn.shape.MaxDelay
 		if own > 0 && (limit == 0 || own < limit) {
 			limit = own
-			friend.Of(w.Network()).LimitDelays(limit)
+			friend.Of(w).Net().LimitDelays(limit)
 		}
 		return hook(drawn)
 	}))

@@ -23,10 +23,10 @@
 //     (Bairavasundaram et al., FAST 2008, measured how often such faults happen).
 //   - The disk may be slow or full, or run out of blocks or inodes.
 //
-// State machines use the disk as a [Disk]: one directory of files. A simulated kernel
-// uses the same disk as a tree of [Inode]s, which has subdirectories, links, sparse
+// State machines use the disk as a [Disk]: one directory of files. The simulated kernel
+// of a machine uses the same disk as a tree, which has subdirectories, links, sparse
 // and mapped files. Both have the same faults. A Disk promises little more than POSIX
-// does, while Inodes behave as on ext4, whose journal keeps changes of metadata in
+// does, while the tree behaves as on ext4, whose journal keeps changes of metadata in
 // order. The page docs/reference/linux/disk.md has the rules of both.
 //
 // Writes are never misdirected to another file. Permissions and times are durable at

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/checklog"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -67,7 +67,7 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 
 // judge is [JudgeContext]. If all is true, it examines all levels, whichever is wanted.
 func judge(ctx context.Context, h *history.History, o Options, all bool) (*Result, error) {
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: "isolation"})
+	h.NoteCheck(checklog.Check{Name: "isolation"})
 	r := &Result{named: slices.DeleteFunc(AllLevels(), func(l Level) bool { return l.tier() > o.Want.tier() })}
 	r.verdicts = every(checkers.Holds)
 	model, _ := models.Find("transactions")

@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/checklog"
 	"seedbed.example/sim/history"
 )
 
@@ -58,7 +58,7 @@ type Latency struct {
 // about. The verdict is unknown if the history does not test the property, or if ctx ends before a violation
 // is found.
 func Check(ctx context.Context, h *history.History, p Property) (Result, error) {
-	friend.Of(h).NoteCheck(friend.HistoryCheck{Name: p.Checker()})
+	h.NoteCheck(checklog.Check{Name: p.Checker()})
 	c := &check{ctx: ctx, checker: p.Checker()}
 	keys := c.partition(h, p.functions())
 	for _, operations := range each(c, keys) {

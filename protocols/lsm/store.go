@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )
@@ -56,11 +55,11 @@ func (s *store) set(key, value string, deleted bool) error {
 func (s *store) commit() error {
 	s.point(logWritten)
 	log := s.log().Log
-	before := friend.Of(log).Syncs()
+	before := log.Syncs()
 	if err := s.rules.SyncLog(log); err != nil {
 		return err
 	}
-	s.noteCommit(friend.Of(log).Syncs() - before)
+	s.noteCommit(log.Syncs() - before)
 	s.durable = s.written
 	s.freeze()
 	return nil

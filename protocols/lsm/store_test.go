@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -20,7 +21,7 @@ type host struct{}
 
 func (host) Spend(time.Duration) {}
 
-func newDisk(source choice.Source) *storage.Simulated { return storage.New(source, "test", host{}) }
+func newDisk(source choice.Source) *simdisk.Disk { return simdisk.New(source, "test", host{}) }
 
 // A tester is a test, or one with random inputs.
 type tester interface {
@@ -262,7 +263,7 @@ func TestDamagedFilesAreDetected(t *testing.T) {
 		}
 		return names
 	}
-	build := func() *storage.Simulated {
+	build := func() *simdisk.Disk {
 		disk := newDisk(choice.Zero{})
 		fill(t, openStore(t, disk, o), 100)
 		return disk

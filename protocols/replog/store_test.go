@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/dev/protocoltest"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim/choice"
@@ -21,7 +22,7 @@ type idle struct{}
 
 func (idle) Spend(time.Duration) {}
 
-func newDisk() *storage.Simulated { return storage.New(choice.Zero{}, "node 1", idle{}) }
+func newDisk() *simdisk.Disk { return simdisk.New(choice.Zero{}, "node 1", idle{}) }
 
 func open(t rapid.TB, disk storage.Disk) *Store {
 	s, err := Open(disk, []byte("new"))

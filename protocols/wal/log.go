@@ -10,7 +10,6 @@ import (
 
 // A Log is an open write-ahead log.
 type Log struct {
-	door  //lint:ignore U1000 only friend.Of uses it
 	syncs int
 
 	disk   storage.Disk
@@ -138,3 +137,6 @@ func parse(data []byte) (records [][]byte, end int, err error) {
 	}
 	return records, len(data), nil
 }
+
+// Syncs returns how often [Log.Sync] has been called.
+func (l *Log) Syncs() int { return l.syncs }

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -22,8 +23,8 @@ type idle struct{}
 
 func (idle) Spend(time.Duration) {}
 
-func newDisk(choices choice.Source, conditions storage.Conditions) *storage.Simulated {
-	disk := storage.New(choices, "node 1", idle{})
+func newDisk(choices choice.Source, conditions storage.Conditions) *simdisk.Disk {
+	disk := simdisk.New(choices, "node 1", idle{})
 	disk.SetConditions(conditions)
 	return disk
 }

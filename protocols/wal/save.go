@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -45,10 +44,7 @@ func Load(disk storage.Disk, name string) (payload []byte, err error) {
 // syncInherited syncs the directory, since an earlier process may have been killed between a rename and that sync. A
 // simulated disk knows when it has not, and then this takes no time and makes no choice, so saved runs stay the same.
 func syncInherited(disk storage.Disk) error {
-	if simulated, ok := disk.(*storage.Simulated); ok && friend.Of(simulated).Settled() {
-		return nil
-	}
-	if watched, ok := disk.(interface{ Settled() bool }); ok && watched.Settled() {
+	if simulated, ok := disk.(interface{ Settled() bool }); ok && simulated.Settled() {
 		return nil
 	}
 	return disk.SyncDir()

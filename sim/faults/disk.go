@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -139,9 +139,9 @@ func (f DiskFull) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.Full = true })
 }
 func (f DiskLimit) inject(in *Injector) func() {
-	used := friend.Of(in.world.Disk(f.Node)).Used()
+	used := friend.Of(in.world).DiskOf(f.Node).Used()
 	return in.changeDisk(f.Node, func(c *storage.Conditions) {
-		limit, to := &c.Capacity, max(used.Blocks*vfs.BlockSize+f.Free, 1) // 0 would be no limit
+		limit, to := &c.Capacity, max(used.Blocks*simdisk.BlockSize+f.Free, 1) // 0 would be no limit
 		if f.Unit == "inodes" {
 			limit, to = &c.Inodes, used.Inodes+f.Free
 		}

@@ -140,7 +140,7 @@ func (in *Injector) matched(f Fault, e *effect) bool {
 	}
 	if len(e.disks) > 0 {
 		return slices.ContainsFunc(e.disks, func(node sim.NodeID) bool {
-			return !friend.Of(in.world.Disk(node)).Idle()
+			return !friend.Of(in.world).DiskOf(node).Idle()
 		})
 	}
 	selected, selects := in.selected(f)
@@ -194,7 +194,7 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	if len(kinds) == 0 {
 		return in.world.Counts().Messages, true
 	}
-	sent := friend.Of(in.world.Network()).SentByName(from...)
+	sent := friend.Of(in.world).Net().SentByName(from...)
 	for _, kind := range kinds {
 		messages += sent[kind]
 	}

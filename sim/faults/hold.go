@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
 
@@ -32,7 +33,7 @@ func (f Hold) inject(in *Injector) func() {
 	release := in.ends + time.Duration(f.Late)
 	return friend.Of(in.world).AtMessages(func(p *friend.Pass) {
 		onLink := p.Operation == "message" && p.Node == int(f.From) && p.Peer == int(f.To)
-		if onLink && p.Fate == (friend.Fate{}) && p.Now < release {
+		if onLink && p.Fate == (simnet.Fate{}) && p.Now < release {
 			p.Fate.Late = release - p.Now
 			hit()
 		}

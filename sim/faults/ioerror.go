@@ -76,7 +76,7 @@ func (in *Injector) failCalls(node sim.NodeID, once bool, classes []string, appl
 			}
 		}
 	}
-	friend.Of(in.world.Disk(node)).OnFailure(func(class string) {
+	friend.Of(in.world).DiskOf(node).OnFailure(func(class string) {
 		for _, c := range slices.Clone(in.disks[node]) {
 			if c.failed != nil {
 				c.failed(class)

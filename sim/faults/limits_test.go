@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -80,7 +81,7 @@ func (c *census) together(servers []sim.NodeID, group uint) bool {
 		}
 		for j, b := range servers {
 			if group>>j&1 == 1 && a != b {
-				if ok, _ := c.world.Network().Arrives(int(a), int(b), 0); !ok {
+				if ok, _ := friend.Of(c.world).Net().Arrives(int(a), int(b), 0); !ok {
 					return false
 				}
 			}

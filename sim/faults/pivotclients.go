@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +21,7 @@ func (s *pivoting) observeRequest(src *source, p *friend.Pass) {
 		s.askedBy = append(s.askedBy, 0)
 	}
 	s.askedBy[client] = src.Node
-	if !s.outside[src.Node] || !s.shielded || has(s.witnesses, client) || p.Fate != (friend.Fate{}) {
+	if !s.outside[src.Node] || !s.shielded || has(s.witnesses, client) || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	s.holdRequest(src, p)

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -95,7 +95,7 @@ var aims = []aim{
 			if f.Strike { // it is aimed at a write that reaches into the next block
 				return DiskLimit{f.Node, "bytes", 0}
 			}
-			return DiskLimit{f.Node, "bytes", vfs.BlockSize} // so that a large write is short
+			return DiskLimit{f.Node, "bytes", simdisk.BlockSize} // so that a large write is short
 		}},
 	{kind: "reset", verb: "reset the connection of", before: connected,
 		fault: func(f Place) Fault { return f.reset() }},

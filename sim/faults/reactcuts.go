@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
 
@@ -101,7 +102,7 @@ func (o *occasion) bridgeZones(p *friend.Pass) {
 // sever cuts the link of a message, beginning with that message. Unlike the other cuts, several can last at once.
 func (o *occasion) sever(p *friend.Pass) {
 	from, to := o.source.Node, sim.NodeID(p.Peer)
-	if !has(o.Nodes, to) || o.together(from, to) || p.Fate != (friend.Fate{}) {
+	if !has(o.Nodes, to) || o.together(from, to) || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	o.drop(p)
@@ -111,7 +112,7 @@ func (o *occasion) sever(p *friend.Pass) {
 // silence drops a broadcast, and lets nobody hear its sender for a while. If that has just got a quorum, it alone knows
 // that. Unlike with a oneway cut, the silences of successive leaders overlap.
 func (o *occasion) silence(p *friend.Pass) {
-	if p.Fate == (friend.Fate{}) && has(o.Nodes, sim.NodeID(p.Peer)) {
+	if p.Fate == (simnet.Fate{}) && has(o.Nodes, sim.NodeID(p.Peer)) {
 		o.drop(p)
 	}
 	from := []sim.NodeID{o.source.Node}
@@ -124,7 +125,7 @@ func (o *occasion) silence(p *friend.Pass) {
 // clog holds up a message, and all that follow it on its link.
 func (o *occasion) clog(p *friend.Pass) {
 	from, to := o.source.Node, sim.NodeID(p.Peer)
-	if !has(o.Nodes, to) || p.Fate != (friend.Fate{}) {
+	if !has(o.Nodes, to) || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	length := o.longLength()

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -103,7 +104,7 @@ func one(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 // most strikes at most messages of a broadcast, so that a minority may get it. At a rate of 100% it spares none.
 func most(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 	return func(o *occasion, p *friend.Pass) {
-		if p.Fate == (friend.Fate{}) && (o.Rate == choice.Always || o.dice.roll(4) > 0) {
+		if p.Fate == (simnet.Fate{}) && (o.Rate == choice.Always || o.dice.roll(4) > 0) {
 			strike(o, p)
 		}
 	}
@@ -112,7 +113,7 @@ func most(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 // half strikes at each message of a broadcast with a chance of one half.
 func half(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 	return func(o *occasion, p *friend.Pass) {
-		if p.Fate == (friend.Fate{}) && o.dice.roll(2) == 1 {
+		if p.Fate == (simnet.Fate{}) && o.dice.roll(2) == 1 {
 			strike(o, p)
 		}
 	}
@@ -142,7 +143,7 @@ func (o *occasion) repeat(p *friend.Pass) { o.strikeMessage("duplicate", o.lengt
 // protocol goes on to later steps, with which it may collide: a cleanup, a notification, the second phase of a commit.
 func (o *occasion) lag(p *friend.Pass) {
 	const examples = 3 // before these, an answer may only not have been seen yet
-	if p.Fate != (friend.Fate{}) || o.source.Times < examples || p.Peer >= len(o.sources) {
+	if p.Fate != (simnet.Fate{}) || o.source.Times < examples || p.Peer >= len(o.sources) {
 		return
 	}
 	answers := func(s *source) bool { return s.Operation == "message" && s.hasCause(o.source.In) }
@@ -161,7 +162,7 @@ func (o *occasion) crash(p *friend.Pass) {
 
 // outlive lets messages arrive in the next life of their sender, which may have forgotten them.
 func (o *occasion) outlive(p *friend.Pass) {
-	if p.Fate == (friend.Fate{}) {
+	if p.Fate == (simnet.Fate{}) {
 		o.delay(p)
 	}
 	if o.passes > 0 {

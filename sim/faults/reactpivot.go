@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -147,7 +148,7 @@ func (s *pivoting) observe(src *source, p *friend.Pass) {
 	if p.Step == s.lastOfScene {
 		outside = s.wasOutside
 	}
-	if !s.isClient(peer) && p.Fate == (friend.Fate{}) && (outside[node] || outside[peer]) {
+	if !s.isClient(peer) && p.Fate == (simnet.Fate{}) && (outside[node] || outside[peer]) {
 		s.keepBack(src, p)
 	}
 }

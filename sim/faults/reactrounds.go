@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
 
@@ -104,7 +105,7 @@ func (o *occasion) nextWave(previous *wave, now time.Duration) wave {
 // hideVote drops a message if its wave says so.
 func (r *rule) hideVote(s *source, p *friend.Pass) {
 	receiver := sim.NodeID(p.Peer)
-	if s.Operation != "message" || p.Fate != (friend.Fate{}) || !has(r.Nodes, s.Node) || !has(r.Nodes, receiver) {
+	if s.Operation != "message" || p.Fate != (simnet.Fate{}) || !has(r.Nodes, s.Node) || !has(r.Nodes, receiver) {
 		return
 	}
 	o := occasion{rule: r, source: s}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
 
@@ -57,7 +58,7 @@ func (o *occasion) sleep(p *friend.Pass) {
 // isolateSleeper drops or delays the last messages of the sleeper, and some of those that are sent to it.
 func (r *rule) isolateSleeper(from *source, p *friend.Pass) {
 	s := &r.sleeper
-	if p.Now >= s.until || from.Operation != "message" || p.Fate != (friend.Fate{}) {
+	if p.Now >= s.until || from.Operation != "message" || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	var lost bool

@@ -3,8 +3,6 @@ package history
 import (
 	"strings"
 	"testing"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // The release opened these files, so they are no errors.
@@ -57,7 +55,7 @@ func TestQuestionableEventsAreNoted(t *testing.T) {
 			t.Errorf("%v\n%s", err, test.text)
 			continue
 		}
-		notes, doubts := strings.Join(r.Notes(), "\n"), friend.Of(r).Doubts()
+		notes, doubts := strings.Join(r.Notes(), "\n"), r.Doubts()
 		if !strings.Contains(notes, test.note) || r.History.Len() != test.operations ||
 			(doubts.Holds != "") != (test.doubts != certain) || (doubts.Violated != "") != (test.doubts == uncertain) {
 			t.Errorf("got %d operations, the notes %q and %+v for %+v", r.History.Len(), notes, doubts, test)

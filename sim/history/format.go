@@ -3,8 +3,6 @@ package history
 import (
 	"fmt"
 	"io"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // A Format is a file format of histories.
@@ -24,8 +22,6 @@ func Formats() []Format { return []Format{JSONLines, JepsenLog, JepsenEDN, Porcu
 
 // A Recording is a history that was read from a file.
 type Recording struct {
-	door //lint:ignore U1000 only friend.Of uses it
-
 	Format  Format
 	Model   string // ID of the model to check it with; "" if the file neither names nor suggests one
 	History *History
@@ -40,8 +36,8 @@ type Recording struct {
 // remarks are what a reader has to say about a file that it accepts.
 type remarks struct {
 	notes  []string
-	doubts friend.Doubts
-	faults []friend.RecordedFault
+	doubts Doubts
+	faults []RecordedFault
 }
 
 // Notes returns what was ignored or assumed, such as extra fields. Show them to the user.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/checklog"
 )
 
 // A History is a list of operations in the order of their calls. The zero value
@@ -16,12 +16,10 @@ import (
 // another one only if it returns strictly before that is called. An operation with 0 for both times has none, and
 // does not count as going back.
 type History struct {
-	historyDoor //lint:ignore U1000 only friend.Of uses it
-
 	operations []Operation
 	sequence   uint64
-	checks     *friend.HistoryChecks // nil unless it is the history of an open world, or a copy of that
-	initial    uint64                // the calls and returns that [History.After] has put before those of that world
+	checks     *checklog.Log // nil unless it is the history of an open world, or a copy of that
+	initial    uint64        // the calls and returns that [History.After] has put before those of that world
 
 	latest time.Duration      // of the events, until a time goes back
 	atZero uint64             // how many events came before the first with a time after 0

@@ -3,15 +3,13 @@ package history
 import (
 	"strings"
 	"testing"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // droppedInSilence reports whether a log is read without an error or a doubt, although fewer operations have returned
 // in it than it should have.
 func droppedInSilence(text string, returns int) bool {
 	r, err := Decode(strings.NewReader(text), JepsenLog)
-	if err != nil || friend.Of(r).Doubts().Holds != "" {
+	if err != nil || r.Doubts().Holds != "" {
 		return false
 	}
 	for _, op := range r.History.Operations() {
@@ -81,7 +79,7 @@ INFO jepsen.core - {:stats {:count 2, :ok-count 1, :by-f {:read {:valid? true, :
  :previous-ok {:index 4 :type :ok :f :write :process 1 :value 7}}
 `
 	r, err := Decode(strings.NewReader(log), JepsenLog)
-	if err != nil || len(r.Notes()) > 1 || friend.Of(r).Doubts() != (friend.Doubts{}) {
+	if err != nil || len(r.Notes()) > 1 || r.Doubts() != (Doubts{}) {
 		t.Errorf("got the error %v, or the notes of %+v", err, r.remarks)
 	}
 }

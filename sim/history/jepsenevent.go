@@ -6,8 +6,6 @@ import (
 	"io"
 	"strings"
 	"time"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // A jepsenEvent is an event of Jepsen, from a map in EDN, an object in JSON or a line of a log.
@@ -337,7 +335,7 @@ func (d *jepsenDecoder) noteFault(e *jepsenEvent) {
 		return
 	}
 	_ = e.readTime() // a bad one is no reason to refuse the file
-	fault := friend.RecordedFault{Name: string(e.f.name()), At: e.at, After: d.rec.sequence}
+	fault := RecordedFault{Name: string(e.f.name()), At: e.at, After: d.rec.sequence}
 	if !e.value.isNil() {
 		fault.Value = e.value.String()
 	}

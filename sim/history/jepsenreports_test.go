@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"seedbed.example/internal/base/friend"
 )
 
 func TestWhatOperationsOnLogsReport(t *testing.T) {
@@ -39,7 +37,7 @@ func TestWhatOperationsOnLogsReport(t *testing.T) {
 			if out, ok := r.History.Operations()[0].Output.(Output); ok {
 				got = out.Value
 			}
-			doubts := friend.Of(r).Doubts()
+			doubts := r.Doubts()
 			if got != test.want || !strings.Contains(doubts.Holds, test.doubt) || (doubts.Holds == "") != (test.doubt == "") ||
 				doubts.Violated != "" {
 				t.Errorf("got %q and %+v, want %q and the doubt %q\n%s", got, doubts, test.want, test.doubt, text)

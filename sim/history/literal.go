@@ -4,12 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // ParseLiteral reads a value that is written as in the file. Strings need their quotes only in EDN and in Jepsen's logs.
-func (r friendRecording) ParseLiteral(text string) (friend.Literal, error) {
+func (r *Recording) ParseLiteral(text string) (Literal, error) {
 	f := r.Format
 	v, err := parseWhole(text, f == JSONLines || f == JepsenJSON)
 	if err != nil && f == JepsenJSON {
@@ -19,13 +17,13 @@ func (r friendRecording) ParseLiteral(text string) (friend.Literal, error) {
 	switch {
 	case err != nil && f == JSONLines:
 		elements, _ := ParseElements(text) // or it is a string without quotes
-		return friend.Literal{Text: text, Elements: elements}, nil
+		return Literal{Text: text, Elements: elements}, nil
 	case err != nil && !plain:
-		return friend.Literal{}, err
+		return Literal{}, err
 	case err == nil && v.isNil():
-		return friend.Literal{Nil: true}, nil
+		return Literal{Nil: true}, nil
 	case err != nil, f == PorcupineKV && v.kind != stringValue, plain && v.kind == mapValue:
-		return friend.Literal{Text: text}, nil
+		return Literal{Text: text}, nil
 	}
 	spell := func(v *value) string {
 		switch {
@@ -39,13 +37,13 @@ func (r friendRecording) ParseLiteral(text string) (friend.Literal, error) {
 		return v.String()
 	}
 	if v.kind != sequenceValue {
-		return friend.Literal{Text: spell(v)}, nil
+		return Literal{Text: spell(v)}, nil
 	}
 	elements := make([]string, len(v.items))
 	for i := range v.items {
 		elements[i] = spell(&v.items[i])
 	}
-	return friend.Literal{Text: List(elements...), Elements: elements}, nil
+	return Literal{Text: List(elements...), Elements: elements}, nil
 }
 
 // parseWhole parses a text that is one value.

@@ -5,21 +5,14 @@ import (
 	"math"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/checklog"
 )
 
-// A friendHistory has the methods of a [History] that only packages of this module call: see [friend.Of].
-type friendHistory struct{ *History }
-
-type historyDoor = friend.Door[friendHistory]
-
-func (friendHistory) For(h *History) friendHistory { return friendHistory{h} }
-
 // SetChecks says where checks are noted from now on. With nil they are not.
-func (h friendHistory) SetChecks(checks *friend.HistoryChecks) { h.checks = checks }
+func (h *History) SetChecks(checks *checklog.Log) { h.checks = checks }
 
 // NoteCheck says that a check has examined the history as it is now, so that its run needs evidence from that.
-func (h friendHistory) NoteCheck(c friend.HistoryCheck) {
+func (h *History) NoteCheck(c checklog.Check) {
 	if h.checks == nil {
 		return
 	}
@@ -29,7 +22,7 @@ func (h friendHistory) NoteCheck(c friend.HistoryCheck) {
 }
 
 // NoteWindows is NoteCheck for objectives.
-func (h friendHistory) NoteWindows(windows []friend.Window) {
+func (h *History) NoteWindows(windows []checklog.Window) {
 	if h.checks == nil {
 		return
 	}
@@ -42,7 +35,7 @@ func (h friendHistory) NoteWindows(windows []friend.Window) {
 // Telling yields the index of each operation whose answer shows the effect of another one. A system that does nothing at
 // all can give every other answer, so these are what a check of the history rests on. Preloaded says that objects may have
 // values before any operation writes them.
-func (h friendHistory) Telling(preloaded bool) iter.Seq[int] {
+func (h *History) Telling(preloaded bool) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		u := h.updates()
 		operations := h.Operations()
@@ -55,7 +48,7 @@ func (h friendHistory) Telling(preloaded bool) iter.Seq[int] {
 }
 
 // Updates reports whether an operation has tried to change an object, and whether one has succeeded.
-func (h friendHistory) Updates() (tried, succeeded bool) {
+func (h *History) Updates() (tried, succeeded bool) {
 	u := h.updates()
 	return u.tried, u.succeeded != never
 }

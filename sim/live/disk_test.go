@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -32,7 +33,7 @@ func TestDiskBehavesLikeTheSimulatedOne(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer actual.close()
-		disks := [2]storage.Disk{actual, storage.New(choice.Zero{}, "", idle{})}
+		disks := [2]storage.Disk{actual, simdisk.New(choice.Zero{}, "", idle{})}
 		for range rapid.IntRange(1, 30).Draw(t, "operations") {
 			operation := operations[rapid.IntRange(0, len(operations)-1).Draw(t, "operation")]
 			name, other := rapid.SampledFrom(names).Draw(t, "name"), rapid.SampledFrom(names).Draw(t, "other")

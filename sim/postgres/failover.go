@@ -7,7 +7,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // One node plays both servers of a failover, and the address that a client has dialed says which of them it reaches.

@@ -8,7 +8,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
 
@@ -92,7 +92,7 @@ func (h host) NewTimer(f func()) tcp.Timer {
 func (d friendDatabase) Reset(lost *tcp.Segment) {
 	n := d.node
 	if _, known := n.peers[lost.From.Addr()]; known {
-		host{n}.NewTimer(func() { friend.Of(n.stack).Reset(lost) }).Reset(0)
+		host{n}.NewTimer(func() { n.stack.Reset(lost) }).Reset(0)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // nameOf returns a name such as "api1 (session 3)".

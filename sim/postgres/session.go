@@ -8,7 +8,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
 

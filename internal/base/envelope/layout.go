@@ -111,7 +111,7 @@ func isText(t reflect.Type) bool {
 func isOwn(t reflect.Type) bool {
 	path, ok := strings.CutPrefix(t.PkgPath(), module.Path+"/")
 	top, _, _ := strings.Cut(path, "/")
-	return ok && !strings.HasSuffix(path, "_test") && slices.Contains([]string{"sim", "network", "protocols", "scenarios", "internal"}, top)
+	return ok && !strings.HasSuffix(path, "_test") && slices.Contains([]string{"sim", "protocols", "scenarios", "internal"}, top)
 }
 
 func withoutPointers(t reflect.Type) reflect.Type {

@@ -1,6 +1,10 @@
 package friend
 
-import "time"
+import (
+	"time"
+
+	"seedbed.example/internal/simnet"
+)
 
 // A Pass is an operation of a server that is about to begin, and at which a fault can be aimed. Its memory is
 // used again for the next one, so a watcher must not keep it.
@@ -37,7 +41,7 @@ type Pass struct {
 	Periodic bool
 
 	// Fate can be set for a "message" or an "incoming" one.
-	Fate Fate
+	Fate simnet.Fate
 
 	// Tearable says that a "write" of a node spans several sectors, so that a crash can leave a part of it.
 	Tearable bool
@@ -57,17 +61,10 @@ type Pass struct {
 	Done []func(now time.Duration)
 }
 
-// A Fate is what happens to one message, besides what the conditions of its link do.
-type Fate struct {
-	Lost bool
-	Late time.Duration // is added to its latency
-	Copy time.Duration // unless it is 0, a copy arrives so much later
-}
-
 // A Flight is a message on its way.
 type Flight struct {
 	Event     uint64        // of its arrival
-	Undelayed time.Duration // when it would arrive without [Fate.Late]; 0 if its arrival can't be moved
+	Undelayed time.Duration // when it would arrive without [simnet.Fate.Late]; 0 if its arrival can't be moved
 }
 
 // StrikeDomain is that of the choices whether a fault that reacts strikes on an occasion.

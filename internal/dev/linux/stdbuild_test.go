@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	_ "seedbed.example/internal/guest/linux" // the overlay has a copy of it
 	"seedbed.example/internal/guest/overlay"
 )
 

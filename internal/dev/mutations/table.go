@@ -20,7 +20,7 @@ var table = []mutation{
 		[]tests{{"scenarios", "EveryLimit"}},
 	},
 	{
-		"delays-beyond-max-delay", "network/delivery.go",
+		"delays-beyond-max-delay", "internal/simnet/delivery.go",
 		`now+n.longestDelay,`, `now+2*n.longestDelay,`,
 		[]tests{{"scenarios", "EveryLimit"}},
 	},
@@ -35,9 +35,9 @@ var table = []mutation{
 		[]tests{{explore, "DeepFlaws"}},
 	},
 	{
-		"mapped-pages-in-order", "storage/crash.go",
+		"mapped-pages-in-order", "internal/simdisk/crash.go",
 		"conditions.Reorder || w.mapped:", "conditions.Reorder:",
-		[]tests{{"storage", ""}, {"internal/guest/linux", ""}},
+		[]tests{{"internal/simdisk", ""}, {"internal/guest/linux", ""}},
 	},
 	{
 		"ring-leaves-three-up", "sim/faults/limits.go",

@@ -7,8 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // modeBits are the bits of Linux's mode for those of Go.
@@ -59,7 +58,7 @@ const blockSize = 4096 // of the file system
 // set sets a field whose type depends on the architecture.
 func set[T ~int32 | ~uint32 | ~int64 | ~uint64](field *T, value int64) { *field = T(value) }
 
-func fillStat(s *syscall.Stat_t, n *storage.Inode) {
+func fillStat(s *syscall.Stat_t, n *simdisk.Inode) {
 	*s = syscall.Stat_t{
 		Dev: uint64(fileSystemOf(n)), Ino: n.Number(), Mode: linuxMode(n.Mode), Uid: n.User, Gid: n.Group, Size: n.Size(),
 	}
@@ -83,7 +82,7 @@ func fillStat(s *syscall.Stat_t, n *storage.Inode) {
 }
 
 // directoryLinks counts the name of a directory, its entry ".", and the entries ".." of those in it.
-func directoryLinks(n *storage.Inode) int64 {
+func directoryLinks(n *simdisk.Inode) int64 {
 	links := int64(2 * n.Links())
 	for _, name := range n.Names() {
 		if n.Entry(name).Mode.IsDir() {
@@ -161,7 +160,7 @@ func (k *Kernel) statAt(directory int, path string, flags int, s *syscall.Stat_t
 }
 
 // named is existing for flags that come from the program.
-func (k *Kernel) named(directory int, path string, flags int) (*storage.Inode, syscall.Errno) {
+func (k *Kernel) named(directory int, path string, flags int) (*simdisk.Inode, syscall.Errno) {
 	if flags&^(atNoFollow|atEmptyPath) != 0 {
 		return nil, syscall.EINVAL
 	}
@@ -193,7 +192,7 @@ func (k *Kernel) access(c *Call) (uintptr, syscall.Errno) {
 	return 0, k.permit(node, rights)
 }
 
-func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
+func (k *Kernel) chmod(n *simdisk.Inode, mode uint32) syscall.Errno {
 	if !k.owns(n) || inProc(n) {
 		return syscall.EPERM
 	}
@@ -206,13 +205,13 @@ func (k *Kernel) chmod(n *storage.Inode, mode uint32) syscall.Errno {
 }
 
 // touch notes that attributes of a file have changed, which inotify reports as an event.
-func (k *Kernel) touch(n *storage.Inode, event uint32) {
+func (k *Kernel) touch(n *simdisk.Inode, event uint32) {
 	n.Changed = k.now()
-	friend.Of(n).Touch()
+	n.Touch()
 	k.notifyUse(n, event)
 }
 
-func (k *Kernel) fchmod(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) fchmod(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	return 0, k.chmod(n, uint32(c.Args[1]))
 }
 
@@ -231,7 +230,7 @@ func (k *Kernel) fchmodat(c *Call) (uintptr, syscall.Errno) {
 	return 0, k.chmod(node, uint32(c.Args[2]))
 }
 
-func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
+func (k *Kernel) chown(n *simdisk.Inode, user, group uint32) syscall.Errno {
 	if !k.privileged() && (user != unchanged && (!k.owns(n) || user != n.User) ||
 		group != unchanged && (!k.owns(n) || group != n.Group && !k.inGroup(group))) {
 		return syscall.EPERM
@@ -246,7 +245,7 @@ func (k *Kernel) chown(n *storage.Inode, user, group uint32) syscall.Errno {
 	return 0
 }
 
-func (k *Kernel) fchown(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) fchown(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	return 0, k.chown(n, uint32(c.Args[1]), uint32(c.Args[2]))
 }
 
@@ -329,7 +328,7 @@ func (k *Kernel) statfs(c *Call) (uintptr, syscall.Errno) {
 		return 0, syscall.EBADF
 	}
 	const ext4 = 0xef53
-	size, free := friend.Of(k.host.Disk()).Space()
+	size, free := k.host.Disk().Space()
 	*value[syscall.Statfs_t](c, 1) = syscall.Statfs_t{
 		Type: ext4, Bsize: blockSize, Frsize: blockSize, Namelen: longestName,
 		Blocks: uint64(size.Blocks), Bfree: uint64(free.Blocks), Bavail: uint64(free.Blocks),

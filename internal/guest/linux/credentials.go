@@ -7,7 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // An identity has the real, effective and saved ID of the process's user or group. A process begins as root.
@@ -157,7 +157,7 @@ func (k *Kernel) setgroups(c *Call) (uintptr, syscall.Errno) {
 const mayRead, mayWrite, mayExecute fs.FileMode = 4, 2, 1
 
 // permit returns EACCES unless the process has rights on a file. Root has all, but runs only what is a program.
-func (k *Kernel) permit(n *storage.Inode, rights fs.FileMode) syscall.Errno {
+func (k *Kernel) permit(n *simdisk.Inode, rights fs.FileMode) syscall.Errno {
 	given := n.Mode
 	switch {
 	case k.privileged() && (n.Mode.IsDir() || n.Mode&0o111 != 0):
@@ -180,12 +180,12 @@ func (k *Kernel) inGroup(id uint32) bool {
 }
 
 // owns reports whether the process may do what only the owner of a file may.
-func (k *Kernel) owns(n *storage.Inode) bool {
+func (k *Kernel) owns(n *simdisk.Inode) bool {
 	return k.privileged() || n.User == k.process.user.effective
 }
 
 // permitName checks that the process may create a name in a directory, or remove that of node.
-func (k *Kernel) permitName(directory, node *storage.Inode) syscall.Errno {
+func (k *Kernel) permitName(directory, node *simdisk.Inode) syscall.Errno {
 	switch errno := k.permit(directory, mayWrite|mayExecute); {
 	case inProc(directory) && node == nil:
 		return syscall.ENOENT

@@ -5,7 +5,7 @@ package linux
 import (
 	"net/netip"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/tcp"
 )
 
 // A Datagram is a UDP packet.
@@ -20,8 +20,8 @@ type Datagram struct {
 }
 
 // Packet describes the datagram for reports.
-func (d *Datagram) Packet() friend.Packet {
-	return friend.Packet{From: d.From, To: d.To, Bytes: len(d.Data), RST: d.Refused, Datagram: d.Data}
+func (d *Datagram) Packet() tcp.Packet {
+	return tcp.Packet{From: d.From, To: d.To, Bytes: len(d.Data), RST: d.Refused, Datagram: d.Data}
 }
 
 // Size returns the number of bytes on the wire, with the headers of IP and UDP.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // firstDescriptor is the number of the first descriptor that a program opens. It is large, so that
@@ -71,7 +71,7 @@ func (t *descriptors) numbers() (numbers []int) {
 }
 
 // inode returns the file or device that a descriptor refers to, nil if it is something else.
-func (d *descriptor) inode() *storage.Inode {
+func (d *descriptor) inode() *simdisk.Inode {
 	switch o := d.object.(type) {
 	case *file:
 		return o.node

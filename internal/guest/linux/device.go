@@ -5,7 +5,7 @@ package linux
 import (
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // devices has the minor numbers of the devices, by the names that are also their Targets.
@@ -14,7 +14,7 @@ var devices = map[string]uint64{"null": 3, "zero": 5, "full": 7, "random": 8, "u
 // A device is one of those, opened.
 type device struct {
 	kernel *Kernel
-	node   *storage.Inode
+	node   *simdisk.Inode
 }
 
 func (v *device) read(d *descriptor, p []byte) (int, syscall.Errno) {

@@ -10,8 +10,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 var _ = register(table{
@@ -58,12 +57,12 @@ func (k *Kernel) getdents(c *Call, _ *descriptor, f *file) (uintptr, syscall.Err
 }
 
 // listed returns the names in a directory in the order of a hash, whose seed differs from disk to disk, as on ext4.
-func (k *Kernel) listed(directory *storage.Inode) []string {
+func (k *Kernel) listed(directory *simdisk.Inode) []string {
 	names := k.names(directory)
 	if len(names) < 2 || directory.Target != "" { // which is in /proc, or of the installation
 		return names
 	}
-	seed := friend.Of(k.host.Disk()).Order()
+	seed := k.host.Disk().Order()
 	if seed == 0 {
 		return names
 	}
@@ -78,7 +77,7 @@ func (k *Kernel) listed(directory *storage.Inode) []string {
 }
 
 // putEntry writes a struct linux_dirent64. It returns the length, 0 if p is too short.
-func putEntry(p []byte, node *storage.Inode, name string, next int64) int {
+func putEntry(p []byte, node *simdisk.Inode, name string, next int64) int {
 	const header, alignment = 19, 8
 	length := (header + len(name) + alignment) &^ (alignment - 1)
 	if length > len(p) {
@@ -244,7 +243,7 @@ func (k *Kernel) fchdir(c *Call) (uintptr, syscall.Errno) {
 	return 0, errno
 }
 
-func (k *Kernel) enter(node *storage.Inode) syscall.Errno {
+func (k *Kernel) enter(node *simdisk.Inode) syscall.Errno {
 	if !node.Mode.IsDir() {
 		return syscall.ENOTDIR
 	}

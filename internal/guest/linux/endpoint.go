@@ -7,8 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // The ports that the kernel chooses from, as in ip_local_port_range.
@@ -164,8 +163,8 @@ func (k *Kernel) connected(wanted *endpoint) bool {
 	if wanted.transport != syscall.IPPROTO_TCP {
 		return false
 	}
-	return slices.ContainsFunc(friend.Of(k.net.tcp).Conns(wanted.local.Port()), func(c *tcp.Conn) bool {
-		o := friend.Of(c).Info().Options
+	return slices.ContainsFunc(k.net.tcp.Conns(wanted.local.Port()), func(c *tcp.Conn) bool {
+		o := c.Info().Options
 		return wanted.conflicts(&endpoint{transport: wanted.transport, local: c.Local(),
 			reuse: o.ReuseAddress, reusePort: o.ReusePort})
 	})

@@ -16,7 +16,7 @@ import (
 	"syscall"
 	"testing"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -222,7 +222,7 @@ func failedAs(answer string) string {
 // simulate returns the outcome of the lines of a state on the simulated disk.
 func (st *state) simulate(source choice.Source) (o outcome) {
 	host := newDiskHost(source)
-	directory := host.disk.NewInode(storage.Attributes{Mode: fs.ModeDir | 0o755})
+	directory := host.disk.NewInode(simdisk.Attributes{Mode: fs.ModeDir | 0o755})
 	host.disk.Root().Install("data", directory)
 	s := &script{call: simulated(host), names: map[string]int{}}
 	s.run("chdir /data")
@@ -234,7 +234,7 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 			s.run("sync")
 			o.answers = nil
 		case "leave":
-			if used, free := friend.Of(host.disk).Used(), int64(words[1][0]-'0'); words[2] == "inodes" {
+			if used, free := host.disk.Used(), int64(words[1][0]-'0'); words[2] == "inodes" {
 				conditions.Inodes = used.Inodes + free
 			} else {
 				conditions.Capacity = (used.Blocks + free) * block
@@ -259,7 +259,7 @@ func (st *state) simulate(source choice.Source) (o outcome) {
 	return o
 }
 
-func (f files) add(directory *storage.Inode, path string) {
+func (f files) add(directory *simdisk.Inode, path string) {
 	for _, name := range directory.Names() {
 		if n := directory.Entry(name); n.Mode.IsDir() {
 			f[path+name+"/"] = nil

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/storage"
 )
 
 // A file is an open file or directory of the disk.
 type file struct {
 	kernel       *Kernel
-	node         *storage.Inode
+	node         *simdisk.Inode
 	position     int64
 	failures     int      // of the node's syncs, that it knows of
 	diskFailures int      // the same for all files of the disk
@@ -126,7 +126,7 @@ func (f *file) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno
 		return 0, syscall.EINVAL
 	}
 	if d.flags&syscall.O_DIRECT != 0 {
-		friend.Of(f.node).Evict(offset, offset+int64(len(p)), false)
+		f.node.Evict(offset, offset+int64(len(p)), false)
 	}
 	n, err := f.node.ReadAt(p, offset)
 	if n > 0 {
@@ -168,7 +168,7 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 	if d.flags&syscall.O_APPEND != 0 {
 		offset = -1 // others may append while this waits for the disk
 	}
-	n, end, err := friend.Of(f.node).Write(p, offset)
+	n, end, err := f.node.Write(p, offset)
 	if n > 0 { // a short write has no error
 		f.kernel.modified(f.node)
 		err = f.syncWritten(d, end-int64(n), end)
@@ -194,10 +194,10 @@ func (f *file) syncWritten(d *descriptor, from, to int64) error {
 
 func (f *file) stat(s *syscall.Stat_t) { fillStat(s, f.node) }
 
-func (f *file) close() { friend.Of(f.node).Close() }
+func (f *file) close() { f.node.Close() }
 
 // modified notes that the contents of a file or directory have changed.
-func (k *Kernel) modified(n *storage.Inode) {
+func (k *Kernel) modified(n *simdisk.Inode) {
 	n.Modified = k.now()
 	n.Changed = n.Modified
 }

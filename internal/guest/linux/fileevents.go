@@ -6,20 +6,20 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // This file tells the instances of inotify what happens to files, in the order in which Linux does.
 
 // notify reports an event to those who watch a file or directory.
-func (k *Kernel) notify(node *storage.Inode, e fileEvent) {
+func (k *Kernel) notify(node *simdisk.Inode, e fileEvent) {
 	for _, n := range k.notifiers {
 		n.report(node, e, false)
 	}
 }
 
 // eventOf returns the mask of an event that is about a file or directory.
-func eventOf(node *storage.Inode, event uint32) uint32 {
+func eventOf(node *simdisk.Inode, event uint32) uint32 {
 	if node.Mode.IsDir() {
 		return event | syscall.IN_ISDIR
 	}
@@ -27,7 +27,7 @@ func eventOf(node *storage.Inode, event uint32) uint32 {
 }
 
 // notifyUse reports what is done with a file, both to its own watches and to those of its directory.
-func (k *Kernel) notifyUse(node *storage.Inode, event uint32) {
+func (k *Kernel) notifyUse(node *simdisk.Inode, event uint32) {
 	for _, n := range k.notifiers {
 		mask, unlinked := eventOf(node, event), node.Links() == 0
 		if node.Parent() != node {
@@ -38,7 +38,7 @@ func (k *Kernel) notifyUse(node *storage.Inode, event uint32) {
 }
 
 // notifyLinked reports that a file has got a name.
-func (k *Kernel) notifyLinked(directory *storage.Inode, name string, node *storage.Inode) {
+func (k *Kernel) notifyLinked(directory *simdisk.Inode, name string, node *simdisk.Inode) {
 	k.notify(node, fileEvent{mask: syscall.IN_ATTRIB}) // its number of links; a new file has no watch yet
 	k.notify(directory, fileEvent{mask: eventOf(node, syscall.IN_CREATE), name: name})
 }
@@ -72,7 +72,7 @@ func (k *Kernel) notifyRenamed(from, to location, exchanged bool) {
 }
 
 // notifyClosed reports that the last reference to an open file is gone.
-func (k *Kernel) notifyClosed(d *descriptor, node *storage.Inode) {
+func (k *Kernel) notifyClosed(d *descriptor, node *simdisk.Inode) {
 	switch {
 	case d.writable():
 		k.notifyUse(node, syscall.IN_CLOSE_WRITE)
@@ -83,7 +83,7 @@ func (k *Kernel) notifyClosed(d *descriptor, node *storage.Inode) {
 }
 
 // notifyIfGone ends the watches of a file that has no name, unless it is still open.
-func (k *Kernel) notifyIfGone(node *storage.Inode) {
+func (k *Kernel) notifyIfGone(node *simdisk.Inode) {
 	if len(k.notifiers) == 0 || node.Links() > 0 {
 		return
 	}

@@ -8,8 +8,7 @@ import (
 	"io/fs"
 	"path"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // Install copies files to the root directory of the disk, as if they had always been there. Installed has what earlier
@@ -26,7 +25,7 @@ func (k *Kernel) InstallPinned(files fs.FS, installed map[string]string) error {
 
 func (k *Kernel) installFiles(files fs.FS, installed map[string]string, pinned bool) error {
 	k.current()
-	directories := map[string]*storage.Inode{".": k.host.Disk().Root()}
+	directories := map[string]*simdisk.Inode{".": k.host.Disk().Root()}
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
@@ -52,7 +51,7 @@ func (k *Kernel) installFiles(files fs.FS, installed map[string]string, pinned b
 			node.Fill(data)
 		}
 		if pinned {
-			friend.Of(node).Pin()
+			node.Pin()
 		}
 		parent.Install(entry.Name(), node)
 		directories[name] = node
@@ -63,7 +62,7 @@ func (k *Kernel) installFiles(files fs.FS, installed map[string]string, pinned b
 // copyOf returns an empty file like another one, and the contents of that.
 // It has one of three modes, so that a
 // run does not depend on the umask of a checkout.
-func (k *Kernel) copyOf(files fs.FS, name string, entry fs.DirEntry) (*storage.Inode, []byte, error) {
+func (k *Kernel) copyOf(files fs.FS, name string, entry fs.DirEntry) (*simdisk.Inode, []byte, error) {
 	if entry.IsDir() {
 		return k.newInode(fs.ModeDir | 0o755), nil, nil
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A fileSystem is the number of the device that stat reports. Linux keeps special files, which have no name, in file
@@ -24,7 +24,7 @@ const (
 // magicNumbers are the types that statfs reports for what is not the disk.
 var magicNumbers = [...]int64{procFS: 0x9fa0, pipeFS: 0x50495045, socketFS: 0x534f434b, anonymousFS: 0x09041934}
 
-func fileSystemOf(n *storage.Inode) fileSystem {
+func fileSystemOf(n *simdisk.Inode) fileSystem {
 	if inProc(n) {
 		return procFS
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A notifier is an instance of inotify. File fileevents.go says which events there are.
@@ -22,7 +22,7 @@ type notifier struct {
 // A fileWatch is the interest of a notifier in a file or directory.
 type fileWatch struct {
 	number int32
-	node   *storage.Inode
+	node   *simdisk.Inode
 	mask   uint32
 }
 
@@ -100,7 +100,7 @@ func (k *Kernel) addFileWatch(c *Call) (uintptr, syscall.Errno) {
 }
 
 // watch adds a watch, or changes the one that the file has.
-func (n *notifier) watch(node *storage.Inode, mask uint32) (uintptr, syscall.Errno) {
+func (n *notifier) watch(node *simdisk.Inode, mask uint32) (uintptr, syscall.Errno) {
 	w := n.watchOf(node)
 	switch {
 	case w == nil:
@@ -118,7 +118,7 @@ func (n *notifier) watch(node *storage.Inode, mask uint32) (uintptr, syscall.Err
 }
 
 // watchOf returns the watch of a file, or nil.
-func (n *notifier) watchOf(node *storage.Inode) *fileWatch {
+func (n *notifier) watchOf(node *simdisk.Inode) *fileWatch {
 	for _, w := range n.watches {
 		if w.node == node {
 			return w
@@ -146,7 +146,7 @@ func (n *notifier) remove(w *fileWatch) {
 }
 
 // report queues an event if the notifier watches a file for it. Unlinked says that it is about a name that is gone.
-func (n *notifier) report(node *storage.Inode, e fileEvent, unlinked bool) {
+func (n *notifier) report(node *simdisk.Inode, e fileEvent, unlinked bool) {
 	w := n.watchOf(node)
 	if w == nil {
 		return

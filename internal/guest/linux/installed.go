@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A native program needs files of the computer on which it is installed: its libraries, and the modules of its
@@ -50,18 +50,18 @@ type InstalledEntry struct {
 // installedTarget begins the Target of such a directory or regular file. Its size and its real path follow.
 const installedTarget = "installed "
 
-func isInstalled(n *storage.Inode) bool {
+func isInstalled(n *simdisk.Inode) bool {
 	return strings.HasPrefix(n.Target, installedTarget) && n.Mode.Type() != fs.ModeSymlink
 }
 
-func installedAs(n *storage.Inode) (size int64, realPath string) {
+func installedAs(n *simdisk.Inode) (size int64, realPath string) {
 	number, realPath, _ := strings.Cut(n.Target[len(installedTarget):], " ")
 	size, _ = strconv.ParseInt(number, 10, 64) // supplyInstalled has printed it
 	return size, realPath
 }
 
 // supplyInstalled is called for a name that a directory lacks. If the installation has it, it installs and returns it.
-func (k *Kernel) supplyInstalled(directory *storage.Inode, name string) *storage.Inode {
+func (k *Kernel) supplyInstalled(directory *simdisk.Inode, name string) *simdisk.Inode {
 	if k.installation == nil || directory.Links() == 0 {
 		return nil
 	}
@@ -70,7 +70,7 @@ func (k *Kernel) supplyInstalled(directory *storage.Inode, name string) *storage
 	if !exists {
 		return nil
 	}
-	a := storage.Attributes{Mode: entry.Mode, Target: entry.Link}
+	a := simdisk.Attributes{Mode: entry.Mode, Target: entry.Link}
 	a.Accessed, a.Modified, a.Changed = entry.Modified, entry.Modified, entry.Modified
 
 	// A directory that only leads to the installation is an ordinary one, in which the program may keep its data.
@@ -83,7 +83,7 @@ func (k *Kernel) supplyInstalled(directory *storage.Inode, name string) *storage
 }
 
 // supplyAllInstalled installs all that the installation has in a directory, which is about to be listed.
-func (k *Kernel) supplyAllInstalled(directory *storage.Inode) {
+func (k *Kernel) supplyAllInstalled(directory *simdisk.Inode) {
 	if k.installation == nil {
 		return
 	}
@@ -119,7 +119,7 @@ func (k *Kernel) noteReadOnly(c *Call) {
 
 // An installedFile is such a regular file, opened. It keeps no real descriptor, since nothing closes it in a crash.
 type installedFile struct {
-	node     *storage.Inode
+	node     *simdisk.Inode
 	position int64
 }
 

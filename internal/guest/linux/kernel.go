@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/subnet"
-	"seedbed.example/network/tcp"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 )
 
 // A Host is the machine that a kernel runs on, and the goroutines that call the kernel.
@@ -25,7 +25,7 @@ type Host interface {
 	// Elapsed returns the time on the monotonic clock since the boot.
 	Elapsed() time.Duration
 	// Disk returns the machine's disk.
-	Disk() *storage.Simulated
+	Disk() *simdisk.Disk
 	// Nodes returns the names of all machines and other nodes of the network, by their number. There
 	// is no number 0.
 	Nodes() []string
@@ -72,7 +72,7 @@ type Kernel struct {
 	process     process
 	relatives   relatives
 	descriptors descriptors
-	working     *storage.Inode // the working directory, nil until the disk is mounted
+	working     *simdisk.Inode // the working directory, nil until the disk is mounted
 	mappings    []mapping
 	mapped      []*descriptor // that mappings keep open
 	signals     signals

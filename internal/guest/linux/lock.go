@@ -8,12 +8,12 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A lock is a lock on a part of a file. Locks of flock and of fcntl do not see each other.
 type lock struct {
-	node      *storage.Inode
+	node      *simdisk.Inode
 	owner     *descriptor // nil if a process owns it
 	process   int         // the ID of that process, or else 0
 	flock     bool

@@ -8,8 +8,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A program's mappings are real ones. A mapped file is a memfd of the real kernel, which takes the
@@ -46,20 +45,20 @@ func (m mapping) empty() bool { return m.from >= m.to }
 // pages rounds a length up to whole pages.
 func pages(length uintptr) uintptr { return (length + pageSize - 1) &^ (pageSize - 1) }
 
-// A mappedFile is a storage.Memory in a memfd. The simulator reads and writes it by calls: to map it
+// A mappedFile is a simdisk.Memory in a memfd. The simulator reads and writes it by calls: to map it
 // too would cost a page fault for each page.
 type mappedFile struct {
-	node       *storage.Inode
+	node       *simdisk.Inode
 	descriptor uintptr
 	writable   bool // the program may have changed it
 }
 
 const pageSize = 4096
 
-// ReadAt implements [storage.Memory].
+// ReadAt implements [simdisk.Memory].
 func (f *mappedFile) ReadAt(p []byte, offset int) { f.transfer(syscall.SYS_PREAD64, p, offset) }
 
-// WriteAt implements [storage.Memory].
+// WriteAt implements [simdisk.Memory].
 func (f *mappedFile) WriteAt(p []byte, offset int) { f.transfer(syscall.SYS_PWRITE64, p, offset) }
 
 func (f *mappedFile) transfer(call uintptr, p []byte, offset int) {
@@ -73,7 +72,7 @@ func (f *mappedFile) transfer(call uintptr, p []byte, offset int) {
 	}
 }
 
-// Used implements [storage.Memory].
+// Used implements [simdisk.Memory].
 func (f *mappedFile) Used(offset int) (from, to int) {
 	const seekData, seekHole = 3, 4
 	if !f.writable {
@@ -87,14 +86,14 @@ func (f *mappedFile) Used(offset int) (from, to int) {
 	return int(start), int(end)
 }
 
-// Clear implements [storage.Memory].
+// Clear implements [simdisk.Memory].
 func (f *mappedFile) Clear(from, to int) {
 	const keepSize, punchHole = 1, 2
 	real(syscall.SYS_FALLOCATE, f.descriptor, keepSize|punchHole, uintptr(from), uintptr(to-from), 0, 0)
 }
 
 // newMappedFile moves the contents of a file to memory.
-func newMappedFile(node *storage.Inode) (*mappedFile, syscall.Errno) {
+func newMappedFile(node *simdisk.Inode) (*mappedFile, syscall.Errno) {
 	const closeOnExec = 1
 	name := [...]byte{'f', 'i', 'l', 'e', 0}
 	descriptor, _, errno := syscall.RawSyscall6(numberMemfdCreate, uintptr(unsafe.Pointer(&name)), closeOnExec, 0, 0, 0, 0)
@@ -252,7 +251,7 @@ func mayMap(d *descriptor, protection, flags int) (*file, syscall.Errno) {
 }
 
 // memoryOf returns the memory of a file. It is one for all mappings.
-func (k *Kernel) memoryOf(node *storage.Inode) (*mappedFile, syscall.Errno) {
+func (k *Kernel) memoryOf(node *simdisk.Inode) (*mappedFile, syscall.Errno) {
 	for _, f := range k.mappedFiles {
 		if f.node == node {
 			return f, 0
@@ -368,7 +367,7 @@ func (k *Kernel) Close() {
 		p.unmapAll()
 	}
 	if k.working != nil {
-		friend.Of(k.host.Disk()).Overdrawn() // the next process is not to blame
+		k.host.Disk().Overdrawn() // the next process is not to blame
 	}
 }
 

@@ -7,9 +7,8 @@ import (
 	"net/netip"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/subnet"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A network has the addresses, ports and sockets of the machine.
@@ -91,7 +90,7 @@ func (k *Kernel) Receive(from int, packet any) {
 }
 
 // Reset resets the connection of a segment that has not arrived, at both ends. It may wake goroutines.
-func (k *Kernel) Reset(lost *tcp.Segment) { friend.Of(k.net.tcp).Reset(lost) }
+func (k *Kernel) Reset(lost *tcp.Segment) { k.net.tcp.Reset(lost) }
 
 func (k *Kernel) receive(packet any) {
 	switch p := packet.(type) {

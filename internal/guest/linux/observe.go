@@ -2,11 +2,13 @@
 
 package linux
 
-import "seedbed.example/internal/base/friend"
+import (
+	"seedbed.example/internal/tcp"
+)
 
 // ObserveTCP calls observe for each end of a TCP connection that the machine establishes, with the nodes of both ends.
-func (k *Kernel) ObserveTCP(observe func(client, server int, end friend.TCPEnd) friend.TCPTap) {
-	friend.Of(k.net.tcp).Observe(func(end friend.TCPEnd) friend.TCPTap {
+func (k *Kernel) ObserveTCP(observe func(client, server int, end tcp.End) tcp.Tap) {
+	k.net.tcp.Observe(func(end tcp.End) tcp.Tap {
 		if k.isLocal(end.Client.Addr()) && k.isLocal(end.Server.Addr()) {
 			return observe(k.node, k.node, end)
 		}

@@ -6,8 +6,8 @@ import (
 	"net/netip"
 	"path"
 
-	"seedbed.example/network/tcp"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 )
 
 // An Observer learns what a program needs of its machine and of the network. It has no effect on the program.
@@ -31,7 +31,7 @@ func (k *Kernel) SetObserver(o Observer) { k.observer = o }
 
 // A lookup is a path as a call has given it.
 type lookup struct {
-	start *storage.Inode // nil if there is no lookup
+	start *simdisk.Inode // nil if there is no lookup
 	path  string
 }
 

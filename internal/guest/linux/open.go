@@ -9,8 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 const (
@@ -97,7 +96,7 @@ func (k *Kernel) create(at location, flags int, mode uint32) (location, syscall.
 }
 
 // createUnnamed creates the file of O_TMPFILE.
-func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32) (*storage.Inode, syscall.Errno) {
+func (k *Kernel) createUnnamed(directory *simdisk.Inode, flags int, mode uint32) (*simdisk.Inode, syscall.Errno) {
 	switch {
 	case directory == nil:
 		return nil, syscall.ENOENT
@@ -107,7 +106,7 @@ func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32)
 	if errno := k.permitName(directory, nil); errno != 0 {
 		return nil, errno
 	}
-	if _, free := friend.Of(k.host.Disk()).Space(); free.Inodes == 0 {
+	if _, free := k.host.Disk().Space(); free.Inodes == 0 {
 		return nil, syscall.ENOSPC
 	}
 	node := k.newInode(k.permissions(mode))
@@ -118,8 +117,8 @@ func (k *Kernel) createUnnamed(directory *storage.Inode, flags int, mode uint32)
 }
 
 // forgetUnnamed notes that a file from O_TMPFILE can't get a name any more.
-func (k *Kernel) forgetUnnamed(node *storage.Inode) {
-	k.process.unnamed = slices.DeleteFunc(k.process.unnamed, func(n *storage.Inode) bool { return n == node })
+func (k *Kernel) forgetUnnamed(node *simdisk.Inode) {
+	k.process.unnamed = slices.DeleteFunc(k.process.unnamed, func(n *simdisk.Inode) bool { return n == node })
 }
 
 func (k *Kernel) mknodat(c *Call) (uintptr, syscall.Errno) {
@@ -141,7 +140,7 @@ func (k *Kernel) mknodat(c *Call) (uintptr, syscall.Errno) {
 }
 
 // mayOpen checks the flags of openat for a file that exists, and truncates it if they say so.
-func (k *Kernel) mayOpen(node *storage.Inode, flags int) syscall.Errno {
+func (k *Kernel) mayOpen(node *simdisk.Inode, flags int) syscall.Errno {
 	directory := node.Mode.IsDir()
 	rights := [...]fs.FileMode{mayRead, mayWrite, mayRead | mayWrite, mayRead | mayWrite}[flags&syscall.O_ACCMODE]
 	if flags&syscall.O_TRUNC != 0 {
@@ -175,7 +174,7 @@ func (k *Kernel) mayOpen(node *storage.Inode, flags int) syscall.Errno {
 }
 
 // ungenerate prepares a file to be changed. One that the kernel has generated in /etc becomes an ordinary one.
-func ungenerate(node *storage.Inode) syscall.Errno {
+func ungenerate(node *simdisk.Inode) syscall.Errno {
 	if strings.HasPrefix(node.Target, procTarget) {
 		return syscall.EACCES
 	}
@@ -187,7 +186,7 @@ func ungenerate(node *storage.Inode) syscall.Errno {
 }
 
 // descriptorOf returns what a program reads and writes when it has opened node.
-func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
+func (k *Kernel) descriptorOf(node *simdisk.Inode, flags int) *descriptor {
 	switch {
 	case node.Mode.Type() == fs.ModeNamedPipe: // through /proc/self/fd
 		d := &descriptor{object: k.special(node).object, flags: flags}
@@ -202,22 +201,22 @@ func (k *Kernel) descriptorOf(node *storage.Inode, flags int) *descriptor {
 	case node.Mode.IsRegular() && node.Target != "":
 		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
 	}
-	friend.Of(node).Open()
-	f := &file{kernel: k, node: node, failures: friend.Of(node).Failures(), diskFailures: friend.Of(k.host.Disk()).Failures()}
+	node.Open()
+	f := &file{kernel: k, node: node, failures: node.Failures(), diskFailures: k.host.Disk().Failures()}
 	return &descriptor{object: f, flags: flags}
 }
 
 // newInode returns a file without a name that belongs to the program.
-func (k *Kernel) newInode(mode fs.FileMode) *storage.Inode {
+func (k *Kernel) newInode(mode fs.FileMode) *simdisk.Inode {
 	now := k.now()
-	return k.host.Disk().NewInode(storage.Attributes{
+	return k.host.Disk().NewInode(simdisk.Attributes{
 		Mode: mode, User: k.process.user.effective, Group: k.process.group.effective,
 		Accessed: now, Modified: now, Changed: now,
 	})
 }
 
 // link gives a file a name.
-func (k *Kernel) link(directory *storage.Inode, name string, node *storage.Inode) syscall.Errno {
+func (k *Kernel) link(directory *simdisk.Inode, name string, node *simdisk.Inode) syscall.Errno {
 	if errno := k.permitName(directory, nil); errno != 0 {
 		return errno
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 const (
@@ -29,9 +29,9 @@ const (
 
 // A location is where a path leads to. The last name of the path may not exist.
 type location struct {
-	directory *storage.Inode // that contains the last name
+	directory *simdisk.Inode // that contains the last name
 	name      string         // "." for the root
-	node      *storage.Inode // nil if there is none
+	node      *simdisk.Inode // nil if there is none
 	slash     bool           // the path ends with a slash
 }
 
@@ -67,7 +67,7 @@ func (k *Kernel) find(directory int, path string, last target) (location, syscal
 	return k.follow(start, path, last, &links)
 }
 
-func (k *Kernel) follow(start *storage.Inode, path string, last target, links *int) (location, syscall.Errno) {
+func (k *Kernel) follow(start *simdisk.Inode, path string, last target, links *int) (location, syscall.Errno) {
 	if path[0] == '/' {
 		start = k.host.Disk().Root()
 	}
@@ -122,7 +122,7 @@ func (k *Kernel) follow(start *storage.Inode, path string, last target, links *i
 }
 
 // pathOf returns the path that a file was last given.
-func pathOf(n *storage.Inode) (path string) {
+func pathOf(n *simdisk.Inode) (path string) {
 	for ; n != n.Parent(); n = n.Parent() {
 		path = "/" + n.Name() + path
 	}
@@ -130,7 +130,7 @@ func pathOf(n *storage.Inode) (path string) {
 }
 
 // existing follows a path to a file that must exist. Flags are those of calls such as newfstatat.
-func (k *Kernel) existing(directory int, path string, flags int) (*storage.Inode, syscall.Errno) {
+func (k *Kernel) existing(directory int, path string, flags int) (*simdisk.Inode, syscall.Errno) {
 	if path == "" && flags&atEmptyPath != 0 {
 		if directory == atCurrent {
 			return k.current(), 0

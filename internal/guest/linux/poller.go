@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A side of a socket or pipe can be ready, or not.

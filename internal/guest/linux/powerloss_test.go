@@ -13,12 +13,13 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
 
 // tree lists the files in a directory and below, with their contents.
-func tree(directory *storage.Inode, path string) string {
+func tree(directory *simdisk.Inode, path string) string {
 	var list []string
 	for _, name := range directory.Names() {
 		switch n := directory.Entry(name); n.Mode.Type() {
@@ -39,7 +40,7 @@ func tree(directory *storage.Inode, path string) string {
 // the line "settled" is durable.
 func afterPowerLoss(seed choice.Source, lines string, conditions storage.Conditions) string {
 	host := newDiskHost(seed)
-	directory := host.disk.NewInode(storage.Attributes{Mode: fs.ModeDir | 0o755})
+	directory := host.disk.NewInode(simdisk.Attributes{Mode: fs.ModeDir | 0o755})
 	host.disk.Root().Install("data", directory)
 	s := &script{call: simulated(host), names: map[string]int{}}
 	s.run("chdir /data")

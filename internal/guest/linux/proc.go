@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // Devices and the files that the kernel generates are inodes of the disk whose Target says what they are. To use them
@@ -110,7 +110,7 @@ func (k *Kernel) limitsText() string {
 }
 
 // inProc reports whether a file is /proc or below it.
-func inProc(n *storage.Inode) bool {
+func inProc(n *simdisk.Inode) bool {
 	for ; n != n.Parent(); n = n.Parent() {
 		if n.Target == procTarget && n.Mode.IsDir() {
 			return true
@@ -136,7 +136,7 @@ func (k *Kernel) fillProc() {
 }
 
 // names returns the names in a directory.
-func (k *Kernel) names(directory *storage.Inode) (names []string) {
+func (k *Kernel) names(directory *simdisk.Inode) (names []string) {
 	if directory.Target == procTarget && !k.process.seesProc {
 		k.fillProc()
 	}
@@ -152,7 +152,7 @@ func (k *Kernel) names(directory *storage.Inode) (names []string) {
 }
 
 // entry returns the file with a name in a directory, or nil.
-func (k *Kernel) entry(directory *storage.Inode, name string) *storage.Inode {
+func (k *Kernel) entry(directory *simdisk.Inode, name string) *simdisk.Inode {
 	switch {
 	case name == ".":
 		return directory
@@ -175,7 +175,7 @@ func (k *Kernel) descriptorNamed(name string) *descriptor {
 }
 
 // descriptorLink returns an entry of /proc/self/fd, or nil.
-func (k *Kernel) descriptorLink(name string) *storage.Inode {
+func (k *Kernel) descriptorLink(name string) *simdisk.Inode {
 	if k.descriptorNamed(name) == nil {
 		return nil
 	}
@@ -192,7 +192,7 @@ func (k *Kernel) descriptorLink(name string) *storage.Inode {
 }
 
 // behindLink returns the file to which an entry of /proc/self/fd leads, whatever its name is now.
-func (k *Kernel) behindLink(name string) *storage.Inode {
+func (k *Kernel) behindLink(name string) *simdisk.Inode {
 	d := k.descriptorNamed(name)
 	if node := d.inode(); node != nil {
 		return node
@@ -207,7 +207,7 @@ func (k *Kernel) behindLink(name string) *storage.Inode {
 }
 
 // special returns the descriptor for which behindLink has made up a file, or nil if the file is another one.
-func (k *Kernel) special(n *storage.Inode) *descriptor {
+func (k *Kernel) special(n *simdisk.Inode) *descriptor {
 	if n.Mode&(fs.ModeSocket|fs.ModeNamedPipe) == 0 {
 		return nil
 	}
@@ -217,7 +217,7 @@ func (k *Kernel) special(n *storage.Inode) *descriptor {
 // A generated is an open file whose contents the kernel has made.
 type generated struct {
 	*strings.Reader
-	node *storage.Inode
+	node *simdisk.Inode
 }
 
 // generate returns the contents of such a file, whose Target is the path of its generator.

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A process is what the kernel knows of the program, besides its descriptors, memory and signals.
@@ -27,7 +27,7 @@ type process struct {
 	undumpable  bool
 	restricted  bool             // it can gain no privileges
 	seesProc    bool             // /proc has its entries
-	unnamed     []*storage.Inode // files from O_TMPFILE that may get a name
+	unnamed     []*simdisk.Inode // files from O_TMPFILE that may get a name
 }
 
 func (k *Kernel) startProcess() {

@@ -5,8 +5,6 @@ package linux
 import (
 	"slices"
 	"syscall"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // This file serves a program in another process, which has a poller of its own.
@@ -92,7 +90,7 @@ func (k *Kernel) Promise(number int, watched bool) (p Promise) {
 }
 
 func (k *Kernel) promiseStream(s *tcpSocket, p *Promise) {
-	info, peer := friend.Of(s.conn).Info(), s.conn.Remote().Addr()
+	info, peer := s.conn.Info(), s.conn.Remote().Addr()
 	if info.State != "ESTABLISHED" || info.Failed || peer.IsLoopback() || peer == s.conn.Local().Addr() {
 		return // inside a machine, calls take time and affect the other end at once
 	}
@@ -117,7 +115,7 @@ func (k *Kernel) Shorten(c *Call) {
 		c.Args[2] = pipePages*pipePage + c.Args[2]%pipePage // the rest decides whether it joins the last page
 	case *tcpSocket:
 		if o.conn != nil {
-			c.Args[2] = min(c.Args[2], uintptr(friend.Of(o.conn).Info().Options.SendBuffer))
+			c.Args[2] = min(c.Args[2], uintptr(o.conn.Info().Options.SendBuffer))
 		}
 	}
 }

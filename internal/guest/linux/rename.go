@@ -6,8 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 var _ = register(table{
@@ -39,8 +38,8 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 	errno = mayRename(from, to)
 	if flags == exchange {
 		errno = mayExchange(from, to)
-		move = func(name string, directory *storage.Inode, other string) error {
-			return friend.Of(from.directory).Exchange(name, directory, other)
+		move = func(name string, directory *simdisk.Inode, other string) error {
+			return from.directory.Exchange(name, directory, other)
 		}
 	}
 	if flags == noReplace && from.node != nil && !from.special() && (to.node != nil || to.special()) {
@@ -67,7 +66,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 
 // permitMove checks that the process may change the entry ".." of directories that get another parent.
 func (k *Kernel) permitMove(from, to location, exchange bool) syscall.Errno {
-	denied := func(n *storage.Inode) bool { return n.Mode.IsDir() && k.permit(n, mayWrite) != 0 }
+	denied := func(n *simdisk.Inode) bool { return n.Mode.IsDir() && k.permit(n, mayWrite) != 0 }
 	if from.directory != to.directory && (denied(from.node) || exchange && denied(to.node)) {
 		return syscall.EACCES
 	}
@@ -111,7 +110,7 @@ func mayExchange(from, to location) syscall.Errno {
 }
 
 // within reports whether a directory is another one or below it.
-func within(directory, other *storage.Inode) bool {
+func within(directory, other *simdisk.Inode) bool {
 	for directory != other && directory != directory.Parent() {
 		directory = directory.Parent()
 	}

@@ -10,12 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // current returns the working directory. A program that uses no files needs no disk.
-func (k *Kernel) current() *storage.Inode {
+func (k *Kernel) current() *simdisk.Inode {
 	if k.working == nil {
 		k.mount()
 	}
@@ -71,13 +70,13 @@ func (k *Kernel) format() {
 }
 
 // fillPinned fills a file of the system. Faults of the disk are meant for the program's own.
-func fillPinned(file *storage.Inode, text string) {
+func fillPinned(file *simdisk.Inode, text string) {
 	file.Fill([]byte(text))
-	friend.Of(file).Pin()
+	file.Pin()
 }
 
 // install returns the file with an absolute path. If that is missing, it makes it for root, and the directories above.
-func (k *Kernel) install(name string, mode fs.FileMode) *storage.Inode {
+func (k *Kernel) install(name string, mode fs.FileMode) *simdisk.Inode {
 	if name == "/" {
 		return k.host.Disk().Root()
 	}

@@ -14,17 +14,16 @@ import (
 	"time"
 	"unsafe"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/linux"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // A diskHost is the host of a kernel that uses its disk. One goroutine at a time is in the kernel.
 type diskHost struct {
 	sync.Mutex
-	disk    *storage.Simulated
+	disk    *simdisk.Disk
 	now     time.Duration
 	points  []string
 	output  strings.Builder
@@ -33,8 +32,8 @@ type diskHost struct {
 
 func newDiskHost(source choice.Source) *diskHost {
 	m := &diskHost{}
-	m.disk = storage.New(source, "node 1", m)
-	friend.Of(m.disk).SetClock(m.Elapsed)
+	m.disk = simdisk.New(source, "node 1", m)
+	m.disk.SetClock(m.Elapsed)
 	return m
 }
 
@@ -43,7 +42,7 @@ func (m *diskHost) Send(int, any)                   {}
 func (m *diskHost) NewTimer(func()) tcp.Timer       { return nil }
 func (m *diskHost) Now() time.Time                  { return time.Unix(15e8, 0).Add(m.now) }
 func (m *diskHost) Elapsed() time.Duration          { return m.now }
-func (m *diskHost) Disk() *storage.Simulated        { return m.disk }
+func (m *diskHost) Disk() *simdisk.Disk             { return m.disk }
 func (m *diskHost) Nodes() []string                 { return []string{"", "one", "two"} }
 func (m *diskHost) Point(name string)               { m.points = append(m.points, name) }
 func (m *diskHost) Output(descriptor int, p []byte) { fmt.Fprintf(&m.output, "%d:%s", descriptor, p) }

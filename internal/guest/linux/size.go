@@ -6,8 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 var _ = register(table{
@@ -44,7 +43,7 @@ func (k *Kernel) truncate(c *Call) (uintptr, syscall.Errno) {
 	return 0, k.resizeAndNotify(node, size)
 }
 
-func (k *Kernel) resizeAndNotify(node *storage.Inode, size int64) syscall.Errno {
+func (k *Kernel) resizeAndNotify(node *simdisk.Inode, size int64) syscall.Errno {
 	errno := k.resize(node, size)
 	if errno == 0 {
 		k.notifyUse(node, syscall.IN_MODIFY)
@@ -52,7 +51,7 @@ func (k *Kernel) resizeAndNotify(node *storage.Inode, size int64) syscall.Errno 
 	return errno
 }
 
-func (k *Kernel) resize(node *storage.Inode, size int64) syscall.Errno {
+func (k *Kernel) resize(node *simdisk.Inode, size int64) syscall.Errno {
 	if size < 0 {
 		return syscall.EINVAL
 	}
@@ -90,7 +89,7 @@ func (k *Kernel) allocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Err
 	case offset > largestFile-length:
 		return 0, syscall.EFBIG
 	}
-	node, end := friend.Of(f.node), offset+length
+	node, end := f.node, offset+length
 	if mode&(punchHole|zeroRange) != 0 {
 		k.host.Point("write")
 		err := node.Punch(offset, end, mode&punchHole == 0)

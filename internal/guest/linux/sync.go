@@ -7,7 +7,6 @@ import (
 	"math"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/storage"
 )
 
@@ -31,7 +30,7 @@ func (k *Kernel) fsync(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno)
 // sync syncs the bytes [from, to) of a file, with all its metadata or only what they need. Linux reports a failure to
 // write data once to each open file of the inode.
 func (f *file) sync(from, to int64, all bool) (err error) {
-	node := friend.Of(f.node)
+	node := f.node
 	switch {
 	case f.node.Mode.IsDir():
 		return f.node.Sync()
@@ -47,7 +46,7 @@ func (f *file) sync(from, to int64, all bool) (err error) {
 
 // reportFailure returns an error if writing the data of the file has failed since the last call.
 func (f *file) reportFailure() error {
-	failures := friend.Of(f.node).Failures()
+	failures := f.node.Failures()
 	if f.failures == failures {
 		return nil
 	}
@@ -72,7 +71,7 @@ func (k *Kernel) syncfs(c *Call) (uintptr, syscall.Errno) {
 
 	// It reports a failure to write any file, once, and whether or not a sync of that file has reported it.
 	f, isFile := d.object.(*file)
-	failures := friend.Of(k.host.Disk()).Failures()
+	failures := k.host.Disk().Failures()
 	if isFile && f.diskFailures != failures {
 		f.diskFailures, errno = failures, syscall.EIO
 	}
@@ -106,9 +105,9 @@ func (k *Kernel) syncRange(c *Call, _ *descriptor, f *file) (uintptr, syscall.Er
 	end := offset + cmp.Or(length, math.MaxInt64-offset)
 	switch flags &^ waitBefore {
 	case write:
-		friend.Of(f.node).Flush(offset, end)
+		f.node.Flush(offset, end)
 	case write | waitAfter:
-		friend.Of(f.node).AwaitFlush(offset, end)
+		f.node.AwaitFlush(offset, end)
 	}
 	if flags&waitAfter != 0 {
 		return 0, failure(f.reportFailure())
@@ -125,7 +124,7 @@ func (k *Kernel) fadvise(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errn
 	}
 	if advice == dontNeed { // of whole pages only
 		end := offset + min(cmp.Or(length, math.MaxInt64), math.MaxInt64-offset)
-		friend.Of(f.node).Evict((min(offset, largestFile)+pageSize-1)&^(pageSize-1), end&^(pageSize-1), true)
+		f.node.Evict((min(offset, largestFile)+pageSize-1)&^(pageSize-1), end&^(pageSize-1), true)
 	}
 	return 0, 0
 }

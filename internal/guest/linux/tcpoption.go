@@ -10,7 +10,7 @@ import (
 	"time"
 	"unsafe"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/tcp"
 )
 
 func (s *tcpSocket) optionSet(o option) syscall.Errno {
@@ -23,7 +23,7 @@ func (s *tcpSocket) optionSet(o option) syscall.Errno {
 	if o == tcpNoDelay && s.on(o) && s.on(tcpCork) && s.conn != nil { // it sends what the cork holds back, once
 		uncorked := s.connOptions()
 		uncorked.Cork = false
-		friend.Of(s.conn).SetOptions(uncorked)
+		s.conn.SetOptions(uncorked)
 	}
 	s.tune()
 	if s.conn != nil && (o == soSndBuf || o == soRcvLowat) {
@@ -32,8 +32,8 @@ func (s *tcpSocket) optionSet(o option) syscall.Errno {
 	return 0
 }
 
-func (s *tcpSocket) connOptions() friend.TCPOptions {
-	return friend.TCPOptions{
+func (s *tcpSocket) connOptions() tcp.Options {
+	return tcp.Options{
 		ReceiveBuffer: s.options[soRcvBuf], SendBuffer: s.options[soSndBuf],
 		Nagle: !s.on(tcpNoDelay), Cork: s.on(tcpCork) || s.more,
 		DeferAccept:  time.Duration(s.options[tcpDeferAccept]) * time.Second,
@@ -44,12 +44,12 @@ func (s *tcpSocket) connOptions() friend.TCPOptions {
 // tune tells the connection or the listener what the options say.
 func (s *tcpSocket) tune() {
 	if s.listener != nil {
-		friend.Of(s.listener).SetOptions(s.connOptions())
+		s.listener.SetOptions(s.connOptions())
 	}
 	if s.conn == nil {
 		return
 	}
-	friend.Of(s.conn).SetOptions(s.connOptions())
+	s.conn.SetOptions(s.connOptions())
 	seconds := func(o option) time.Duration { return time.Duration(s.options[o]*s.options[soKeepAlive]) * time.Second }
 	s.conn.KeepAlive(seconds(tcpKeepIdle), seconds(tcpKeepIntvl), s.options[tcpKeepCnt])
 	s.conn.SetUserTimeout(time.Duration(s.options[tcpUserTimeout]) * time.Millisecond)
@@ -63,16 +63,16 @@ func (s *tcpSocket) buffer(o option) int {
 	case s.conn == nil:
 		return cmp.Or(s.options[o], tcpBuffer)
 	case o == soRcvBuf:
-		return friend.Of(s.conn).Info().Options.ReceiveBuffer
+		return s.conn.Info().Options.ReceiveBuffer
 	}
-	return friend.Of(s.conn).Info().Options.SendBuffer
+	return s.conn.Info().Options.SendBuffer
 }
 
 func (s *tcpSocket) queues() []int {
 	if s.conn == nil {
 		return []int{0, 0, 0}
 	}
-	i := friend.Of(s.conn).Info()
+	i := s.conn.Info()
 	return []int{s.conn.Buffered(), i.Queued, i.Unsent}
 }
 
@@ -82,9 +82,9 @@ var tcpStates = []string{"", "ESTABLISHED", "SYN-SENT", "SYN-RECEIVED", "FIN-WAI
 
 // info returns the struct tcp_info, up to the number of bytes received.
 func (s *tcpSocket) info() []byte {
-	i := friend.TCPInfo{State: "CLOSED", RTO: time.Second, MSS: 536}
+	i := tcp.Info{State: "CLOSED", RTO: time.Second, MSS: 536}
 	if s.conn != nil {
-		i = friend.Of(s.conn).Info()
+		i = s.conn.Info()
 	}
 	if s.listener != nil {
 		i.State = "LISTEN"
@@ -118,6 +118,6 @@ func (s *tcpSocket) info() []byte {
 func (s *tcpSocket) linger() {
 	s.conn.Changed = func() { s.events.tellObservers(writing) }
 	timeout := time.Duration(s.options[soLinger]) * time.Second
-	s.kernel.await(timeout, func() bool { return friend.Of(s.conn).Info().Queued == 0 }, &s.events)
+	s.kernel.await(timeout, func() bool { return s.conn.Info().Queued == 0 }, &s.events)
 	s.conn.Changed = nil
 }

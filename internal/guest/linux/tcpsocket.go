@@ -9,8 +9,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A tcpSocket is a stream socket of AF_INET or AF_INET6.
@@ -82,7 +81,7 @@ func (s *tcpSocket) conditions() conditions {
 	case s.conn == nil:
 		return canWrite | hungUp
 	}
-	i := friend.Of(s.conn).Info()
+	i := s.conn.Info()
 	read, write := s.deaf, false
 	switch i.State {
 	case "CLOSE-WAIT":

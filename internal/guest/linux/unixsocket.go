@@ -7,7 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // unixDatagrams is how many datagrams may wait for one socket.
@@ -17,7 +17,7 @@ const unixDatagrams = 10
 type unixSocket struct {
 	settings
 	path      string
-	file      *storage.Inode // that the path leads to, nil for an abstract name
+	file      *simdisk.Inode // that the path leads to, nil for an abstract name
 	bound     bool
 	other     *unixSocket // the other end of a connection, or where datagrams go
 	connected bool
@@ -115,7 +115,7 @@ func (s *unixSocket) bind(a address) syscall.Errno {
 }
 
 // createSocketFile makes a socket appear in the file system.
-func (k *Kernel) createSocketFile(path string) (*storage.Inode, syscall.Errno) {
+func (k *Kernel) createSocketFile(path string) (*simdisk.Inode, syscall.Errno) {
 	at, errno := k.vacant(atCurrent, path, false)
 	if errno == syscall.EEXIST {
 		errno = syscall.EADDRINUSE
@@ -143,7 +143,7 @@ func (k *Kernel) freeAbstractName(kind int) string {
 
 // unixSocketAt returns the socket of a file or, if file is nil, the one of a kind with an abstract name.
 // It is nil if there is none.
-func (k *Kernel) unixSocketAt(name string, kind int, file *storage.Inode) *unixSocket {
+func (k *Kernel) unixSocketAt(name string, kind int, file *simdisk.Inode) *unixSocket {
 	for _, s := range k.net.unix {
 		if s.file == file && (file != nil || s.path == name && s.kind == kind) {
 			return s
@@ -157,7 +157,7 @@ func (s *unixSocket) destination(a address) (*unixSocket, syscall.Errno) {
 	if a.path == "" {
 		return nil, syscall.EINVAL
 	}
-	var file *storage.Inode
+	var file *simdisk.Inode
 	if a.path[0] != 0 {
 		var errno syscall.Errno
 		if file, errno = s.kernel.existing(atCurrent, a.path, 0); errno != 0 {

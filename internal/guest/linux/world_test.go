@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/linux"
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim/choice"
-	"seedbed.example/storage"
 )
 
 // A world is some machines that are joined by a network. Only one goroutine runs at a time.
@@ -37,7 +37,7 @@ func newWorld(machines int) *world {
 	w.deliver = func(from, to int, packet any) []time.Duration { return []time.Duration{time.Millisecond} }
 	for n := 1; n <= machines; n++ {
 		m := &machine{world: w, node: n}
-		m.disk = storage.New(choice.Seed(1), fmt.Sprint("node ", n), m)
+		m.disk = simdisk.New(choice.Seed(1), fmt.Sprint("node ", n), m)
 		w.machines = append(w.machines, m)
 		w.names = append(w.names, fmt.Sprint("node", n))
 	}
@@ -115,7 +115,7 @@ type machine struct {
 	life     int
 	booted   time.Duration
 	kernel   *linux.Kernel
-	disk     *storage.Simulated
+	disk     *simdisk.Disk
 	task     *task // that runs now
 	flushing bool
 }
@@ -157,14 +157,14 @@ func (t *timer) Stop() {
 	}
 }
 
-func (m *machine) Now() time.Time           { return time.Unix(1e9, 0).Add(m.world.now) }
-func (m *machine) Elapsed() time.Duration   { return m.world.now - m.booted }
-func (m *machine) Disk() *storage.Simulated { return m.disk }
-func (m *machine) Spend(time.Duration)      {}
-func (m *machine) Nodes() []string          { return m.world.names }
-func (m *machine) Point(string)             {}
-func (m *machine) Output(int, []byte)       {}
-func (m *machine) Random(p []byte)          { clear(p) }
+func (m *machine) Now() time.Time         { return time.Unix(1e9, 0).Add(m.world.now) }
+func (m *machine) Elapsed() time.Duration { return m.world.now - m.booted }
+func (m *machine) Disk() *simdisk.Disk    { return m.disk }
+func (m *machine) Spend(time.Duration)    {}
+func (m *machine) Nodes() []string        { return m.world.names }
+func (m *machine) Point(string)           {}
+func (m *machine) Output(int, []byte)     {}
+func (m *machine) Random(p []byte)        { clear(p) }
 
 func (m *machine) Sleep(d time.Duration) {
 	w := new(linux.Waiter)

@@ -8,8 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 const xattrNote = "Only the namespace `user` exists. Attributes are durable at once."
@@ -30,7 +29,7 @@ var _ = register(table{
 })
 
 // An inodeCall is a call about the file that its first argument names.
-type inodeCall func(k *Kernel, c *Call, n *storage.Inode) (uintptr, syscall.Errno)
+type inodeCall func(k *Kernel, c *Call, n *simdisk.Inode) (uintptr, syscall.Errno)
 
 func onPath(flags int, call inodeCall) handler {
 	return func(k *Kernel, c *Call) (uintptr, syscall.Errno) {
@@ -52,8 +51,8 @@ type attribute struct{ name, value string }
 
 // attributesOf decodes the extended attributes of a file. Each is its name, a zero byte, the length of its value in two
 // bytes, and the value.
-func attributesOf(n *storage.Inode) (list []attribute) {
-	for text := *friend.Of(n).Extended(); text != ""; {
+func attributesOf(n *simdisk.Inode) (list []attribute) {
+	for text := *n.Extended(); text != ""; {
 		name, rest, _ := strings.Cut(text, "\x00")
 		end := 2 + int(rest[0])<<8 + int(rest[1])
 		list, text = append(list, attribute{name, rest[2:end]}), rest[end:]
@@ -61,7 +60,7 @@ func attributesOf(n *storage.Inode) (list []attribute) {
 	return list
 }
 
-func (k *Kernel) storeAttributes(n *storage.Inode, list []attribute) syscall.Errno {
+func (k *Kernel) storeAttributes(n *simdisk.Inode, list []attribute) syscall.Errno {
 	text := ""
 	for _, a := range list {
 		text += a.name + string([]byte{0, byte(len(a.value) >> 8), byte(len(a.value))}) + a.value
@@ -69,13 +68,13 @@ func (k *Kernel) storeAttributes(n *storage.Inode, list []attribute) syscall.Err
 	if len(text) > blockSize { // ext4 keeps them in one block
 		return syscall.ENOSPC
 	}
-	*friend.Of(n).Extended() = text
+	*n.Extended() = text
 	k.touch(n, syscall.IN_ATTRIB)
 	return 0
 }
 
 // findAttribute returns the attributes of a file, and the index of the one that a call names, or -1.
-func (k *Kernel) findAttribute(c *Call, n *storage.Inode, changes bool) (list []attribute, i int, errno syscall.Errno) {
+func (k *Kernel) findAttribute(c *Call, n *simdisk.Inode, changes bool) (list []attribute, i int, errno syscall.Errno) {
 	name, plain := c.String(1), n.Mode.IsRegular() || n.Mode.IsDir()
 	switch {
 	case name == "" || len(name) > longestName:
@@ -95,7 +94,7 @@ func (k *Kernel) findAttribute(c *Call, n *storage.Inode, changes bool) (list []
 	return list, slices.IndexFunc(list, func(a attribute) bool { return a.name == name }), errno
 }
 
-func (k *Kernel) setAttribute(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) setAttribute(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	const create, replace, largest = 1, 2, 1 << 16
 	list, i, errno := k.findAttribute(c, n, true)
 	switch flags := c.Int(4); {
@@ -116,7 +115,7 @@ func (k *Kernel) setAttribute(c *Call, n *storage.Inode) (uintptr, syscall.Errno
 	return 0, k.storeAttributes(n, list)
 }
 
-func (k *Kernel) getAttribute(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) getAttribute(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	list, i, errno := k.findAttribute(c, n, false)
 	switch {
 	case errno != 0:
@@ -127,7 +126,7 @@ func (k *Kernel) getAttribute(c *Call, n *storage.Inode) (uintptr, syscall.Errno
 	return answerText(c, 2, list[i].value)
 }
 
-func (k *Kernel) listAttributes(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) listAttributes(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	names := ""
 	for _, a := range attributesOf(n) {
 		names += a.name + "\x00"
@@ -135,7 +134,7 @@ func (k *Kernel) listAttributes(c *Call, n *storage.Inode) (uintptr, syscall.Err
 	return answerText(c, 1, names)
 }
 
-func (k *Kernel) removeAttribute(c *Call, n *storage.Inode) (uintptr, syscall.Errno) {
+func (k *Kernel) removeAttribute(c *Call, n *simdisk.Inode) (uintptr, syscall.Errno) {
 	list, i, errno := k.findAttribute(c, n, true)
 	switch {
 	case errno != 0:

@@ -9,7 +9,7 @@ import (
 	"path"
 	"strings"
 
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // The files of the time zones come to the disk when a program first asks for them. So they cost other runs nothing, and
@@ -39,7 +39,7 @@ func (k *Kernel) zoneFiles() iter.Seq2[string, string] {
 
 // supplyZone is called for a name that a directory lacks, with the rest of the path. If the time zones have that file or
 // directory, it installs and returns it.
-func (k *Kernel) supplyZone(directory *storage.Inode, name, rest string) *storage.Inode {
+func (k *Kernel) supplyZone(directory *simdisk.Inode, name, rest string) *simdisk.Inode {
 	if !k.leadsToZones(directory) {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (k *Kernel) supplyZone(directory *storage.Inode, name, rest string) *storag
 }
 
 // supplyZones installs all that the time zones have in a directory, which is about to be listed.
-func (k *Kernel) supplyZones(directory *storage.Inode) {
+func (k *Kernel) supplyZones(directory *simdisk.Inode) {
 	if !k.leadsToZones(directory) || pathOf(directory) == "/usr" {
 		return
 	}
@@ -79,11 +79,11 @@ func (k *Kernel) supplyZones(directory *storage.Inode) {
 }
 
 // leadsToZones reports whether a directory is /usr or below it, on a machine with time zones.
-func (k *Kernel) leadsToZones(directory *storage.Inode) bool {
+func (k *Kernel) leadsToZones(directory *simdisk.Inode) bool {
 	return k.zones != "" && directory.Links() > 0 && within(directory, k.host.Disk().Root().Entry("usr"))
 }
 
-func (k *Kernel) installZone(file, contents string) *storage.Inode {
+func (k *Kernel) installZone(file, contents string) *simdisk.Inode {
 	node := k.install(file, 0o644)
 	fillPinned(node, contents)
 	return node

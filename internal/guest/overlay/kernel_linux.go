@@ -3,11 +3,10 @@
 package overlay
 
 import (
-	"errors"
 	"io/fs"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
+	seedbed "seedbed.example"
 	"seedbed.example/internal/base/module"
 )
 
@@ -15,24 +14,12 @@ import (
 // their module need not require Seedbed.
 func addKernel(files map[string]string) error {
 	const place = "internal/seedbed/"
-	// Package linux and those that it imports fill friend.Sources. The command simtest would compile them in vain.
-	if _, ok := friend.Sources["internal/guest/linux"]; !ok {
-		return errors.New("a program that calls overlay.Prepare must import internal/guest/linux")
-	}
-	for dir, source := range friend.Sources {
-		entries, err := fs.ReadDir(source, ".")
-		if err != nil {
+	return fs.WalkDir(seedbed.Kernel, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
 			return err
 		}
-		for _, entry := range entries {
-			text, err := fs.ReadFile(source, entry.Name())
-			if err != nil {
-				return err
-			}
-			if entry.Name() != "source_linux.go" {
-				files[place+dir+"/"+entry.Name()] = strings.ReplaceAll(string(text), `"`+module.Path+"/", `"`+place)
-			}
-		}
-	}
-	return nil
+		text, err := seedbed.Kernel.ReadFile(path)
+		files[place+path] = strings.ReplaceAll(string(text), `"`+module.Path+"/", `"`+place)
+		return err
+	})
 }

@@ -167,7 +167,7 @@ func (c *connection) reach(reached mark, now time.Duration) {
 	}
 }
 
-// A tap is the [friend.TCPTap] of the end that writes one side.
+// A tap is the [tcp.Tap] of the end that writes one side.
 type tap struct {
 	c    *connection
 	side side

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/tcp"
 )
 
 // A transcript is a tap that keeps what is written.
 type transcript struct {
-	friend.TCPTap
+	tcp.Tap
 	text *[]byte
 }
 

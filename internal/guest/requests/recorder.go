@@ -3,7 +3,7 @@ package requests
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/tcp"
 )
 
 // A Trace is where a [Recorder] adds its events.
@@ -38,7 +38,7 @@ type Recorder struct {
 // A connectionKey is the same at both ends of a connection. Addresses are not enough: each node has 127.0.0.1.
 type connectionKey struct {
 	client int
-	end    friend.TCPEnd
+	end    tcp.End
 }
 
 // NewRecorder returns a recorder for a run. If newHPACK returns nil, it does not understand HTTP/2.
@@ -66,7 +66,7 @@ func (r *Recorder) CarriedBy(event uint64) *Message {
 }
 
 // Observe returns the tap for an end of a connection between two nodes.
-func (r *Recorder) Observe(client, server int, end friend.TCPEnd) friend.TCPTap {
+func (r *Recorder) Observe(client, server int, end tcp.End) tcp.Tap {
 	key := connectionKey{client, end}
 	key.end.Accepted = false
 	if !end.Accepted {

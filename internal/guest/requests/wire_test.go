@@ -11,13 +11,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/tcp"
 )
 
 // A wire is a connection from node 1 to node 2, and the trace of its recorder. Its clock stands still.
 type wire struct {
 	*Recorder
-	taps   [2]friend.TCPTap
+	taps   [2]tcp.Tap
 	piece  int // the most bytes in one write
 	events []string
 }
@@ -25,8 +25,8 @@ type wire struct {
 func newWire(piece int) *wire {
 	w := &wire{piece: piece}
 	w.Recorder = NewRecorder(w, func() HPACK { return plainHeaders })
-	w.taps[fromClient] = w.Observe(1, 2, friend.TCPEnd{})
-	w.taps[fromServer] = w.Observe(1, 2, friend.TCPEnd{Accepted: true})
+	w.taps[fromClient] = w.Observe(1, 2, tcp.End{})
+	w.taps[fromServer] = w.Observe(1, 2, tcp.End{Accepted: true})
 	return w
 }
 

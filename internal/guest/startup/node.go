@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/guest/crashloop"
-	"seedbed.example/storage"
+	"seedbed.example/internal/simdisk"
 )
 
 // A World is what is known of the nodes at the end of a run.
@@ -30,5 +30,5 @@ type Node struct {
 	Lives        crashloop.Record
 	Output       fmt.Stringer   // of its last start
 	MissingCalls []string       // of that start
-	Root         *storage.Inode // of its disk, if it has used one
+	Root         *simdisk.Inode // of its disk, if it has used one
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 // A Record is about all starts of one machine. It implements linux.Observer.

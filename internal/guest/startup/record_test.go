@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/network/tcp"
+	"seedbed.example/internal/tcp"
 )
 
 var client, server = netip.MustParseAddrPort("10.0.0.2:40000"), netip.MustParseAddrPort("10.0.0.1:1")

@@ -39,7 +39,7 @@ func matchesOf(r *scenarios.Result) (m Matches) {
 		}
 	}
 	m.Entries = union(m.Entries, nil)
-	m.Sent = sorted.Keys(friend.Of(r.World.Network()).SentByName())
+	m.Sent = sorted.Keys(friend.Of(r.World).Net().SentByName())
 	return m
 }
 

@@ -77,7 +77,7 @@ func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.R
 	s.note(ofAlternative, shape.Alternatives...)
 	s.note(ofAlternative, friend.Of(r.World).Offered()...)
 	s.note(ofAction, shape.Actions...)
-	s.note(ofMessage, sorted.Keys(friend.Of(r.World.Network()).SentByName())...)
+	s.note(ofMessage, sorted.Keys(friend.Of(r.World).Net().SentByName())...)
 	for _, client := range r.World.Clients() {
 		s.note(ofClient, r.World.Name(client))
 	}

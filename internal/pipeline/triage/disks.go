@@ -13,9 +13,9 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/storage"
 )
 
 // WriteDisks repeats a run, and writes what each server has stored to a directory that is new or empty:
@@ -63,7 +63,7 @@ func writeServer(root *os.Root, w *sim.World, id sim.NodeID) error {
 	if remains.Dump != nil {
 		return root.WriteFile(path.Join(server, "dump.sql"), remains.Dump, 0o666)
 	}
-	disks := make(map[string]*storage.Inode)
+	disks := make(map[string]*simdisk.Inode)
 	for _, crash := range remains.Crashes {
 		at := strings.Replace(crash.At.Round(time.Microsecond).String(), "µ", "u", 1)
 		disks["crash-"+at] = crash.Files
@@ -94,7 +94,7 @@ type diskWriter struct {
 }
 
 // write copies the file or directory that has a path on the simulated disk. Devices and sockets are left out.
-func (d diskWriter) write(simulated string, n *storage.Inode) error {
+func (d diskWriter) write(simulated string, n *simdisk.Inode) error {
 	real := path.Join(d.top, simulated)
 	switch n.Mode.Type() {
 	case fs.ModeDir:
@@ -129,12 +129,12 @@ func (d diskWriter) writeLink(simulated, target string) error {
 	return d.root.Symlink(relative, path.Join(d.top, simulated))
 }
 
-func (d diskWriter) writeFile(real string, n *storage.Inode) error {
+func (d diskWriter) writeFile(real string, n *simdisk.Inode) error {
 	file, err := d.root.OpenFile(real, os.O_WRONLY|os.O_CREATE|os.O_EXCL, n.Mode.Perm()|0o600)
 	if err != nil {
 		return err
 	}
-	friend.Of(n).EachPart(func(offset int, data []byte) {
+	n.EachPart(func(offset int, data []byte) {
 		if err == nil {
 			_, err = file.WriteAt(data, int64(offset))
 		}

@@ -12,8 +12,8 @@ import (
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/simnet"
 	"seedbed.example/models"
-	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -208,7 +208,7 @@ func mishapOf(a *steps.Action) string {
 			return "delayed, and that connection is never used"
 		}
 		return fmt.Sprintf("delayed by %v", a.Delay.Round(time.Millisecond))
-	case network.Lost.String():
+	case simnet.Lost.String():
 		return a.Lost
 	}
 	return "lost: " + a.Lost

@@ -14,9 +14,9 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 
@@ -28,14 +28,14 @@ const (
 
 // diskCalls describes consecutive disk events of a node: "writes 12 bytes to wal, syncs it".
 func diskCalls(r *run, events []*sim.TraceEvent) string {
-	var operations []*vfs.Operation
+	var operations []*simdisk.Operation
 	for _, e := range events {
 		o := r.diskOperation(e)
 		if o != nil && (o.Op != "read" || steps.IsDiskFault(o)) {
 			operations = joinReplacement(append(operations, o))
 		}
 	}
-	teller := diskTeller{losses: make(map[*vfs.Operation]selection.Loss)}
+	teller := diskTeller{losses: make(map[*simdisk.Operation]selection.Loss)}
 	if len(events) > 0 && isOfRestart(r, events[0]) {
 		for _, o := range operations {
 			if o.Destroyed > 0 {
@@ -52,7 +52,7 @@ func isOfRestart(r *run, e *sim.TraceEvent) bool {
 }
 
 // lossOfNode tells whether a call destroys data that a node has written in a handler, before an event of its restart.
-func lossOfNode(r *run, restart *sim.TraceEvent, call *vfs.Operation) selection.Loss {
+func lossOfNode(r *run, restart *sim.TraceEvent, call *simdisk.Operation) selection.Loss {
 	file := cmp.Or(call.To, call.File)
 	for i := range r.events[:restart.ID-1] {
 		e := &r.events[i]
@@ -67,28 +67,28 @@ func lossOfNode(r *run, restart *sim.TraceEvent, call *vfs.Operation) selection.
 	return selection.LossOfSetUp
 }
 
-func (r *run) diskOperation(e *sim.TraceEvent) *vfs.Operation {
+func (r *run) diskOperation(e *sim.TraceEvent) *simdisk.Operation {
 	return friend.Of(r.result.World).DiskOperation(e.ID)
 }
 
 // joinReplacement makes one operation of the last ones, if they are those of a successful storage.ReplaceFile.
-func joinReplacement(operations []*vfs.Operation) []*vfs.Operation {
+func joinReplacement(operations []*simdisk.Operation) []*simdisk.Operation {
 	const length = 5
 	from := max(len(operations)-length, 0)
 	temporary := operations[from].File
 	name := strings.TrimSuffix(temporary, ".new")
-	want := []vfs.Operation{
+	want := []simdisk.Operation{
 		{Op: "create", File: temporary}, {Op: "write", File: temporary}, {Op: "sync", File: temporary},
-		{Op: "rename", File: temporary, To: name}, {Op: "sync", File: vfs.Root},
+		{Op: "rename", File: temporary, To: name}, {Op: "sync", File: simdisk.Root},
 	}
-	same := func(o *vfs.Operation, w vfs.Operation) bool {
+	same := func(o *simdisk.Operation, w simdisk.Operation) bool {
 		return o.Err == nil && o.Op == w.Op && o.File == w.File && o.To == w.To
 	}
 	if !slices.EqualFunc(operations[from:], want, same) {
 		return operations
 	}
 	renaming := operations[len(operations)-2]
-	return append(operations[:from], &vfs.Operation{Op: "replace", File: name, Destroyed: renaming.Destroyed})
+	return append(operations[:from], &simdisk.Operation{Op: "replace", File: name, Destroyed: renaming.Destroyed})
 }
 
 // crashText describes the event in which a node crashes, halts or is killed.
@@ -106,19 +106,19 @@ func crashText(r *run, e *sim.TraceEvent) string {
 // A diskTeller describes what happens to files. The zero value shows no data.
 type diskTeller struct {
 	cutter  *selection.Cutter
-	damaged map[string]bool                   // files whose calls are the last to be left out
-	losses  map[*vfs.Operation]selection.Loss // the calls with which restarts destroy data
+	damaged map[string]bool                       // files whose calls are the last to be left out
+	losses  map[*simdisk.Operation]selection.Loss // the calls with which restarts destroy data
 }
 
 // A diskCall is a call, or several reads or writes of one file in a row.
 type diskCall struct {
-	vfs.Operation
+	simdisk.Operation
 	times int
 	loss  selection.Loss
 }
 
 // joinCalls leaves out what says nothing, and joins reads or writes that go on where the last has ended.
-func (d *diskTeller) joinCalls(operations []*vfs.Operation) (calls []*diskCall) {
+func (d *diskTeller) joinCalls(operations []*simdisk.Operation) (calls []*diskCall) {
 	last := new(diskCall)
 	for _, o := range operations {
 		same := o.Op == last.Op && o.File == last.File
@@ -145,7 +145,7 @@ func (d *diskTeller) joinCalls(operations []*vfs.Operation) (calls []*diskCall) 
 }
 
 // calls describes calls that follow each other. Of many, it has the last that matter, and counts the others in their places.
-func (d *diskTeller) calls(operations []*vfs.Operation) string {
+func (d *diskTeller) calls(operations []*simdisk.Operation) string {
 	calls := d.joinCalls(operations)
 	ranked := slices.Clone(calls)
 	sorted.StableFunc(ranked, func(a, b *diskCall) int { return d.rank(a) - d.rank(b) })
@@ -199,7 +199,7 @@ func fileName(file, previous string) string {
 	switch {
 	case file == previous:
 		return "it"
-	case file == vfs.Root:
+	case file == simdisk.Root:
 		return "the directory"
 	case name != "" && len(directory) > long && path.Dir(file) == path.Dir(previous):
 		return "…/" + name
@@ -248,7 +248,7 @@ func (d *diskTeller) call(c *diskCall, name string) string {
 	return c.Op + "s " + name
 }
 
-func (d *diskTeller) offset(o *vfs.Operation) string {
+func (d *diskTeller) offset(o *simdisk.Operation) string {
 	if d.cutter == nil || o.Offset == 0 {
 		return ""
 	}
@@ -256,7 +256,7 @@ func (d *diskTeller) offset(o *vfs.Operation) string {
 }
 
 // data returns what an operation has read or written, or only its size.
-func (d *diskTeller) data(o *vfs.Operation) string {
+func (d *diskTeller) data(o *simdisk.Operation) string {
 	if d.cutter == nil || redact.IsAboutSecrets(path.Base(o.File)) {
 		return prose.LargeCount(o.Bytes, "byte")
 	}
@@ -282,7 +282,7 @@ func (d *diskTeller) damage(damage steps.Damage) string {
 }
 
 // tornWrites says what is left of each of the first torn writes of a file.
-func (d *diskTeller) tornWrites(all []*vfs.Operation) (effects []string) {
+func (d *diskTeller) tornWrites(all []*simdisk.Operation) (effects []string) {
 	const most = 3
 	for _, o := range all[:min(len(all), most)] {
 		effects = append(effects, d.tornWrite(o))
@@ -294,7 +294,7 @@ func (d *diskTeller) tornWrites(all []*vfs.Operation) (effects []string) {
 }
 
 // tornWrite describes a write whose sectors have reached the disk one by one. It may be that all of them have, or none.
-func (d *diskTeller) tornWrite(o *vfs.Operation) string {
+func (d *diskTeller) tornWrite(o *simdisk.Operation) string {
 	zeros := prose.LargeCount(o.Zeros, "byte")
 	if o.Undone == "truncate" && o.Zeros > 0 {
 		return "loses an unsynced truncation that has already zeroed " + zeros
@@ -308,7 +308,7 @@ func (d *diskTeller) tornWrite(o *vfs.Operation) string {
 		return "loses " + write + " (in its place, the file has " + zeros + " of zeros)"
 	case len(o.Left) == 0:
 		return "loses " + write
-	case o.Left[0] == vfs.Span{From: 0, To: o.Bytes}:
+	case o.Left[0] == simdisk.Span{From: 0, To: o.Bytes}:
 		return "keeps all of " + write
 	case o.Zeros > 0:
 		return "keeps only " + partsOf(o) + " of " + write + " (of the rest, the file has " + zeros + " as zeros)"
@@ -317,7 +317,7 @@ func (d *diskTeller) tornWrite(o *vfs.Operation) string {
 }
 
 // partsOf names the parts of a torn write that are left.
-func partsOf(o *vfs.Operation) string {
+func partsOf(o *simdisk.Operation) string {
 	const most = 3
 	first := o.Left[0]
 	switch {
@@ -337,15 +337,15 @@ func partsOf(o *vfs.Operation) string {
 }
 
 // unsyncedData is data for a write that a crash has damaged.
-func (d *diskTeller) unsyncedData(o vfs.Operation) string {
+func (d *diskTeller) unsyncedData(o simdisk.Operation) string {
 	if d.cutter != nil && o.Bytes > dataWidth/2 && !d.cutter.Focus.Mentions(string(o.Data)) {
 		o.Data = nil // the line of the write has it
 	}
 	return d.data(&o)
 }
 
-func (d *diskTeller) lostWrites(all []*vfs.Operation) (effects []string) {
-	var joined vfs.Operation
+func (d *diskTeller) lostWrites(all []*simdisk.Operation) (effects []string) {
+	var joined simdisk.Operation
 	writes := 0
 	for _, o := range all {
 		if o.Undone == "truncate" {

@@ -109,7 +109,7 @@ func Healthy(r *scenarios.Result) bool {
 	if r.World.Trace() == nil || len(WithoutPacing(r.Plan)) > 0 || r.Config.Steps != nil && hasFaultySteps(r.World) {
 		return false
 	}
-	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World.Network()).Faulted()
+	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World).Net().Faulted()
 }
 
 // NoFault returns the sentence for a failure of a [Healthy] run.

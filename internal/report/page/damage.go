@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 
@@ -42,7 +42,7 @@ func damagesOf(w *sim.World) (all []damage) {
 func newDamage(crash uint64, file steps.DamagedFile) damage {
 	d := damage{Event: crash, File: file.Name, Size: file.Size}
 	var phrases []string
-	add := func(operations []*vfs.Operation, fate string) {
+	add := func(operations []*simdisk.Operation, fate string) {
 		writes, bytes := 0, 0
 		for _, o := range operations {
 			if o.Undone == "truncate" {

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
@@ -34,8 +33,8 @@ type Check struct {
 
 	Metadata func(*history.Operation) string // what else is known of an operation; it may be nil
 
-	Faults  []friend.RecordedFault // that its file records
-	Initial int                    // how many operations History has before those of the file
+	Faults  []history.RecordedFault // that its file records
+	Initial int                     // how many operations History has before those of the file
 }
 
 // mostOperations is how many operations of a history the page has, besides those that show its violation.

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/history"
 )
 
@@ -25,7 +24,7 @@ func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Check{History: recording.History, Faults: friend.Of(recording).Faults(), Notation: func(text string) string { return text }}
+	c := &Check{History: recording.History, Faults: recording.Faults(), Notation: func(text string) string { return text }}
 	p := &run{indexes: make(map[string]int64)}
 	shown := c.shownOperations()
 	c.addOperations(p, shown, c.shownFaults(shown))

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 
@@ -25,8 +25,8 @@ const (
 const lossesOfRestart = 8
 
 // Losses returns the calls with which servers truncate, remove, replace or overwrite data while they restart.
-func Losses(actions []*steps.Action, focus *Focus) map[*vfs.Operation]Loss {
-	losses := make(map[*vfs.Operation]Loss)
+func Losses(actions []*steps.Action, focus *Focus) map[*simdisk.Operation]Loss {
+	losses := make(map[*simdisk.Operation]Loss)
 	worth := make(fileWorth)
 	restarting := make(map[sim.NodeID]bool)
 	for _, a := range actions {
@@ -59,7 +59,7 @@ type fileOfNode struct {
 }
 
 // follow notes what a call does to its files, and returns the loss that it causes.
-func (w fileWorth) follow(node sim.NodeID, o *vfs.Operation, inStart bool, focus *Focus) (loss Loss) {
+func (w fileWorth) follow(node sim.NodeID, o *simdisk.Operation, inStart bool, focus *Focus) (loss Loss) {
 	if o.Err != nil {
 		return NoLoss
 	}

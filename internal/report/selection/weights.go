@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"slices"
 
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 
@@ -75,7 +75,7 @@ func isRoutine(a *steps.Action) bool {
 
 // onlyCreates reports whether an action of a first start makes empty files or directories, and nothing else.
 func onlyCreates(a *steps.Action) bool {
-	other := func(o *vfs.Operation) bool { return o.Op != "create" || o.Err != nil }
+	other := func(o *simdisk.Operation) bool { return o.Op != "create" || o.Err != nil }
 	return a.Kind == steps.UsesDisk && a.At == 0 && !slices.ContainsFunc(a.Disk, other)
 }
 
@@ -127,7 +127,7 @@ func relevanceOf(actions []*steps.Action, focus *Focus) map[*steps.Action]int {
 		if focus.Mentions(a.Content()) {
 			relevance[a] += strong
 		}
-		if slices.ContainsFunc(a.Disk, func(o *vfs.Operation) bool { return damaged[o.File] || damaged[o.To] || steps.IsDiskFault(o) }) {
+		if slices.ContainsFunc(a.Disk, func(o *simdisk.Operation) bool { return damaged[o.File] || damaged[o.To] || steps.IsDiskFault(o) }) {
 			relevance[a] += strong
 		}
 		if relevance[a] > 0 && a.Task.Actions[0].Kind != steps.Starts {

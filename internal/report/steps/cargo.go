@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
 
@@ -49,7 +50,7 @@ type piece struct {
 }
 
 // read returns the statement of a segment.
-func (s *tappedSession) read(p *friend.Packet, isAnswer bool) string {
+func (s *tappedSession) read(p *tcp.Packet, isAnswer bool) string {
 	pieces, tap := &s.requests, s.tap.Sent
 	if isAnswer {
 		pieces, tap = &s.answers, s.tap.Answered

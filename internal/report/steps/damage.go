@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )
@@ -13,14 +13,14 @@ import (
 // Damage is what a crash has done to a disk.
 type Damage struct {
 	Files  []DamagedFile
-	Undone []*vfs.Operation // changes of directories, in the order in which they were made
+	Undone []*simdisk.Operation // changes of directories, in the order in which they were made
 }
 
 // A DamagedFile has had unsynced writes that a crash has not kept whole.
 type DamagedFile struct {
 	Name       string
-	Lost, Torn []*vfs.Operation // writes, and truncations that are lost
-	Size       int              // after the crash
+	Lost, Torn []*simdisk.Operation // writes, and truncations that are lost
+	Size       int                  // after the crash
 }
 
 // DamageOf returns what the crash or halt in an event of a recorded run has done to the disk of its node.
@@ -51,17 +51,17 @@ func DamageOf(w *sim.World, crash uint64) Damage {
 }
 
 // IsDamage reports whether an operation is a part of the [Damage] of a crash.
-func IsDamage(o *vfs.Operation) bool {
+func IsDamage(o *simdisk.Operation) bool {
 	return o.Op == "undo" || o.Op == "lose" || o.Op == "tear" || o.Op == "left"
 }
 
 // ChangesDisk reports whether an operation is a call that changes a disk, or makes it durable.
-func ChangesDisk(o *vfs.Operation) bool {
+func ChangesDisk(o *simdisk.Operation) bool {
 	return slices.Contains([]string{"create", "write", "truncate", "sync", "rename", "remove"}, o.Op)
 }
 
 // IsDiskFault reports whether a fault has made a call fail, or has damaged what it reads or syncs.
-func IsDiskFault(o *vfs.Operation) bool {
+func IsDiskFault(o *simdisk.Operation) bool {
 	return errors.Is(o.Err, storage.ErrIO) || errors.Is(o.Err, storage.ErrFull) ||
 		slices.Contains([]string{"ignore", "rot", "misdirect", "evict"}, o.Op)
 }

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
 
@@ -24,7 +25,7 @@ type delivery struct {
 	event      *sim.TraceEvent
 }
 
-func endOf(p *friend.Packet) uint64 { return p.Seq + uint64(max(p.Bytes, 1)) }
+func endOf(p *tcp.Packet) uint64 { return p.Seq + uint64(max(p.Bytes, 1)) }
 
 func deliveriesOf(w *sim.World) deliveries {
 	all, reach := make(deliveries), make(map[flow]uint64)
@@ -41,7 +42,7 @@ func deliveriesOf(w *sim.World) deliveries {
 }
 
 // first returns the event in which the last byte of a segment arrives for the first time, in any segment, or nil.
-func (all deliveries) first(p *friend.Packet) *sim.TraceEvent {
+func (all deliveries) first(p *tcp.Packet) *sim.TraceEvent {
 	own, end := all[flow{p.From, p.To, p.SYN}], endOf(p)
 	earliest := sort.Search(len(own), func(i int) bool { return own[i].reach >= end })
 	for _, d := range own[earliest:] {
@@ -53,7 +54,7 @@ func (all deliveries) first(p *friend.Packet) *sim.TraceEvent {
 }
 
 // needless reports whether a message is a segment whose data has arrived before an event.
-func (all deliveries) needless(p *friend.Packet, event uint64) bool {
+func (all deliveries) needless(p *tcp.Packet, event uint64) bool {
 	if p == nil || p.Datagram != nil || p.Bytes == 0 {
 		return false
 	}
@@ -62,6 +63,6 @@ func (all deliveries) needless(p *friend.Packet, event uint64) bool {
 }
 
 // used reports whether any data arrives on the connection of a segment.
-func (all deliveries) used(p *friend.Packet) bool {
+func (all deliveries) used(p *tcp.Packet) bool {
 	return len(all[flow{p.From, p.To, false}])+len(all[flow{p.To, p.From, false}]) > 0
 }

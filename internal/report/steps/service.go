@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -72,7 +72,7 @@ type Action struct {
 	Exchange    *Exchange
 	Statement   *friend.Statement
 	Transaction *friend.Transaction
-	Disk        []*vfs.Operation // with nothing else between them
+	Disk        []*simdisk.Operation // with nothing else between them
 	Write       *requests.Write
 	Port        uint16 // to which a connection was asked for
 	Carried     *requests.Message

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -20,7 +20,7 @@ type serviceIndex struct {
 	statements map[uint64]*Action
 	calls      map[uint64]*clientCall       // by their invocations and their returns
 	writes     map[uint64][]*requests.Write // by the event before
-	waitsAfter map[uint64][]*vfs.Wait       // likewise
+	waitsAfter map[uint64][]*simdisk.Wait   // likewise
 	fates      map[uint64]*sim.TraceEvent   // the first delivery or drop of each send
 	inReset    map[uint64]bool              // sends whose segment a fault has replaced by a reset
 	heard      map[uint64]bool              // turns in which a database has noted a statement
@@ -44,7 +44,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 	x := &serviceIndex{
 		events: w.Trace().Events, until: until,
 		exchanges: make(map[uint64]*Exchange), statements: make(map[uint64]*Action), calls: make(map[uint64]*clientCall),
-		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*vfs.Wait),
+		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*simdisk.Wait),
 		fates: make(map[uint64]*sim.TraceEvent), halting: make(map[uint64]bool),
 		struck: make(map[uint64]bool), missing: make(map[uint64][]*sim.TraceEvent), deliveries: deliveriesOf(w),
 		inTransit: StatementsInTransit(w), inReset: make(map[uint64]bool), heard: make(map[uint64]bool),

@@ -9,8 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/vfs"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )
@@ -34,7 +35,7 @@ type serviceReader struct {
 }
 
 type diskWait struct {
-	*vfs.Wait
+	*simdisk.Wait
 	task *Task
 }
 
@@ -149,7 +150,7 @@ func (r *serviceReader) readAfter(e *sim.TraceEvent) {
 	for _, look := range r.missing[e.ID] {
 		// Programs look for many files. What counts is the data that they miss after a restart.
 		if r.wentDown[look.Node] > 0 && r.directories[path.Dir(look.Detail)] && look.At <= r.until {
-			r.readDisk(look, &vfs.Operation{Op: "open", File: look.Detail, Err: storage.ErrNotExist}, nil)
+			r.readDisk(look, &simdisk.Operation{Op: "open", File: look.Detail, Err: storage.ErrNotExist}, nil)
 		}
 	}
 	r.readDiskWaits(e)
@@ -264,7 +265,7 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 }
 
 // readDisk adds an operation to a task, which is that of the turn if it is nil.
-func (r *serviceReader) readDisk(e *sim.TraceEvent, o *vfs.Operation, t *Task) {
+func (r *serviceReader) readDisk(e *sim.TraceEvent, o *simdisk.Operation, t *Task) {
 	if IsDamage(o) || r.isDatabase(e.Node) || readsSystemFile(o) {
 		return
 	}
@@ -283,12 +284,12 @@ func (r *serviceReader) readDisk(e *sim.TraceEvent, o *vfs.Operation, t *Task) {
 		}
 	}
 	a := actionOf(UsesDisk, e)
-	a.Disk = []*vfs.Operation{o}
+	a.Disk = []*simdisk.Operation{o}
 	r.add(t, a)
 }
 
 // readsSystemFile reports whether an operation is one with which a library looks up a name, a time zone or the like.
-func readsSystemFile(o *vfs.Operation) bool {
+func readsSystemFile(o *simdisk.Operation) bool {
 	places := []string{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", "/etc/ssl/", "/usr/", "/proc/", "/sys/"}
 	within := func(place string) bool { return strings.HasPrefix(o.File, place) }
 	return o.Op == "read" && !IsDiskFault(o) && slices.ContainsFunc(places, within)
@@ -364,7 +365,7 @@ func (r *serviceReader) refusesStatement(reset *sim.TraceEvent) bool {
 }
 
 // holdsUp reports whether a segment is the first to make the receiver wait for its data.
-func (r *serviceReader) holdsUp(sent *sim.TraceEvent, p *friend.Packet) bool {
+func (r *serviceReader) holdsUp(sent *sim.TraceEvent, p *tcp.Packet) bool {
 	const noticeable = 3 * time.Millisecond
 	arrival := r.deliveries.first(p)
 	return arrival != nil && !r.awaited[arrival] && arrival.At-sent.At > noticeable

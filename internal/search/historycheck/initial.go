@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/history"
 )
 
@@ -113,7 +112,7 @@ func addsElement(f history.Function) bool {
 
 // valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
 func valuesOf(text string, f history.Function, r *history.Recording) ([]string, error) {
-	l, err := friend.Of(r).ParseLiteral(text)
+	l, err := r.ParseLiteral(text)
 	hasSeparator := func(element string) bool { return strings.ContainsAny(element, " []") }
 	switch {
 	case err != nil || l.Nil:
@@ -136,7 +135,7 @@ func valuesOf(text string, f history.Function, r *history.Recording) ([]string, 
 // objectNamed returns the name that the history has for a key.
 func objectNamed(key string, objects []object, r *history.Recording) (name string, found bool) {
 	names := []string{key}
-	if l, err := friend.Of(r).ParseLiteral(key); err == nil && !l.Nil {
+	if l, err := r.ParseLiteral(key); err == nil && !l.Nil {
 		names = append(names, l.Text)
 	}
 	for _, name := range append(names, withAndWithoutQuotes(key)...) {

@@ -11,7 +11,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
@@ -43,7 +42,7 @@ func (j Judgement) Reason() string {
 func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
 	within := limit{time.Now(), budget}
 	j, err := inBothOrders(ctx, r, q, within)
-	doubts := friend.Of(r).Doubts()
+	doubts := r.Doubts()
 	doubt := map[checkers.Verdict]string{checkers.Holds: doubts.Holds, checkers.Violated: doubts.Violated}[j.Verdict]
 	if err == nil && doubt != "" {
 		j = Judgement{Verdict: checkers.Unknown, Keys: j.Keys, Level: j.Level,
@@ -117,12 +116,12 @@ func (q *Question) needsADelivery() bool {
 
 // nothingWritten reports whether a history can't be told from that of a system which refuses every update.
 func nothingWritten(h *history.History) bool {
-	tried, succeeded := friend.Of(h).Updates()
+	tried, succeeded := h.Updates()
 	return tried && !succeeded && !showsAnUpdate(h)
 }
 
 func showsAnUpdate(h *history.History) bool {
-	for range friend.Of(h).Telling(false) {
+	for range h.Telling(false) {
 		return true
 	}
 	return false
@@ -133,7 +132,7 @@ func showsAnUpdate(h *history.History) bool {
 func (q *Question) restsOnEmptyReads(h *history.History) bool {
 	switch q.Property.(type) {
 	case workload.Counter, workload.Set:
-		tried, _ := friend.Of(h).Updates() // without any, Jepsen too accepts an empty one
+		tried, _ := h.Updates() // without any, Jepsen too accepts an empty one
 		return tried && !showsAnUpdate(q.Prepared(h))
 	default:
 		return q.Property == nil && q.Model.ID == "bank" && !showsAnUpdate(q.Prepared(h))
