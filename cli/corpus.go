@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -49,30 +50,7 @@ func (a *app) printCorpus(c *replayer.Corpus) {
 	}
 	fmt.Fprintln(a.out)
 	for _, k := range c.Entries {
-		fmt.Fprintf(a.out, "  %s: %s\n", k.Path, corpusResult(&k))
+		fmt.Fprintf(a.out, "  %s %s\n", k.Path, printer.Indent(cmp.Or(k.Summary, "was not run")))
 	}
 	fmt.Fprintln(a.out)
-}
-
-func corpusResult(k *replayer.CorpusEntry) string {
-	same, other := "still holds", "no longer holds"
-	if v := k.Repro.Violation; v != nil {
-		same, other = "still violates "+v.Checker, "no longer violates "+v.Checker
-	}
-	switch {
-	case !k.Ran:
-		return "not run"
-	case k.Verdict == checkers.Unknown:
-		return "unknown: " + printer.Indent(k.Reason)
-	case k.Renewal != "":
-		return "still fails: its own run holds, but " + k.Renewal
-	case k.SameTrace && k.SameViolation:
-		return same
-	case k.SameViolation:
-		return same + ", in a different run"
-	case k.Conclusion != "":
-		return fmt.Sprintf("%s: %v\n    It %s.", other, k.Verdict, k.Conclusion)
-	default:
-		return fmt.Sprintf("%s: %v", other, k.Verdict)
-	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 )
@@ -77,7 +76,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 				return unwritten
 			}
 			a.printRun(replay.Result, outputs)
-			lines := []string{printer.ReplayResult(repro, replay)}
+			lines := []string{replayResult(repro, replay)}
 			if !repeats {
 				lines = []string{"Inconclusive: two runs of this file differ, so the code is not deterministic.",
 					fmt.Sprintf("To find out why: %s doctor %s", self(), repro.Scenario)}
@@ -115,4 +114,22 @@ func (a *app) replay(repro *store.Repro, how replayer.Options, correct bool) (*r
 		return replayer.WithoutMistake(a.ctx, repro, how)
 	}
 	return replayer.Renew(a.ctx, repro, how)
+}
+
+// replayResult says whether a replay shows what its file expects.
+func replayResult(repro *store.Repro, replay *replayer.Replay) string {
+	corrected := repro.Mistake != "" && replay.Result.Config.Mistake == ""
+	switch {
+	case corrected && replay.Passes() && repro.Violation != nil:
+		return fmt.Sprintf("Without injected bug %s this run holds; with it, the saved run violated %s.", repro.Mistake, repro.Violation.Checker)
+	case corrected && replay.Result.Verdict == checkers.Violated:
+		return fmt.Sprintf("The run fails without injected bug %s too.", repro.Mistake)
+	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
+		return "The failure was not reproduced. This run does not show that it is fixed: hunt again."
+	case replay.Renewal != "" || !replay.SameViolation:
+		return "The file " + replay.Summary(repro) + "."
+	case replay.SameTrace && (!replay.OnlyListFails() || repro.Listed.Only):
+		return "Reproduced: the run is the same as the saved one, event for event."
+	}
+	return fmt.Sprintf("The file %s. The code or the file has changed: the trace hash was %v.", replay.Summary(repro), repro.TraceHash)
 }

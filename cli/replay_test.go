@@ -41,15 +41,15 @@ func TestReplayOfEditedFile(t *testing.T) {
 		want  string
 	}{
 		"no change":             {want: "Reproduced: the run is the same as the saved one, event for event."},
-		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "Reproduced, but it is a different run"},
-		"only the steps fail":   {edits: shorter, flags: exact, want: "Reproduced by the file's list of steps."},
+		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "The file still fails. The code or the file has changed"},
+		"only the steps fail":   {edits: shorter, flags: exact, want: "The file still fails with its list of steps, but no longer with its plan."},
 		"shorter partition":     {edits: append(withoutSteps, shorter...), flags: exact, want: "unknown: the bug raft.leaseClock is still injected, but the saved run no longer triggers it"},
-		"shorter, own code":     {edits: append(correct, shorter...), want: "violated linearizability. The file passes: its run holds, and there is no violation in "},
+		"shorter, own code":     {edits: append(correct, shorter...), want: "The file passes: its run holds, and there is no violation in "},
 		"without the mistake":   {flags: []string{"--correct"}, want: "Without injected bug raft.leaseClock this run holds; with it, the saved run violated linearizability."},
-		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "Not reproduced: the saved run held, and this run violates linearizability."},
-		"expects another one":   {edits: []string{`"checker": "linearizability"`, `"checker": "sessions"`}, want: "Not reproduced: the saved run violated sessions, and this run violates linearizability."},
-		"expects another kind":  {edits: []string{`"kind": "[^"]*"`, `"kind": "torn read"`}, want: "Not reproduced: the saved run violated linearizability, torn read. This run violates linearizability, stale value."},
-		"holds as expected":     {edits: append([]string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, correct...), want: "The run holds, as the saved one did, but it is a different run"},
+		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "The file fails, but its run held when it was saved."},
+		"expects another one":   {edits: []string{`"checker": "linearizability"`, `"checker": "sessions"`}, want: "The file still fails in another way: the saved run violated sessions, stale value."},
+		"expects another kind":  {edits: []string{`"kind": "[^"]*"`, `"kind": "torn read"`}, want: "The file still fails in another way: the saved run violated linearizability, torn read."},
+		"holds as expected":     {edits: append([]string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, correct...), want: "The file holds. Its list of steps no longer runs whole"},
 		"a choice of no client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), flags: exact, want: "unknown: faults or choices of the saved run no longer apply\n  not used: rand, client 9 operation, #0"},
 		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: " near its faults"},
 	} {

@@ -17,8 +17,6 @@ import (
 	"strings"
 	"sync"
 
-	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -124,18 +122,7 @@ func (a *app) startSession(ctx context.Context, saved savedFailure) (answerer, e
 	if err != nil {
 		return nil, err
 	}
-	run := replay.Result
-	if run.Verdict == checkers.Violated && friend.Of(run).Listed().Config.Steps == nil {
-		shrinker.Shrink{Scenario: saved.scenario}.List(ctx, run)
-	}
-	if run.Verdict != checkers.Violated {
-		run.Config = saved.repro.Reported()
-	}
-	run, err = triage.Record(ctx, saved.scenario, run)
-	if err != nil {
-		return nil, err
-	}
-	session, err := whatif.New(saved.scenario, run, triage.In("repros"))
+	session, err := whatif.Open(ctx, shrinker.Shrink{Scenario: saved.scenario}, saved.repro, replay.Result, triage.In("repros"))
 	if err != nil {
 		return nil, err
 	}

@@ -39,29 +39,29 @@ func (s *drawnSearch) runSaved() (goesOn bool) {
 	return true
 }
 
-// rerunDrawn is [property.rerun] for a test whose world is drawn.
-func (p *property) rerunDrawn(t *testing.T, file, command string) (fails bool, stale string) {
+// noWorld continues a sentence about a file for which [property.inWorldOf] reports false.
+const noWorld = "can no longer be run: the test draws no world from its values"
+
+// inWorldOf calls run while the test has the world of a file. It reports false if the test draws its worlds, and the values
+// of the file give none.
+func (p *property) inWorldOf(t testing.TB, file string, repro *store.Repro, run func()) bool {
 	t.Helper()
-	repro, err := store.OpenRepro(file)
-	if err != nil {
-		t.Error(err)
-		return true, ""
+	if p.draw == nil {
+		run()
+		return true
 	}
-	d := drawer{t, p.draw}
-	stale = staleMessage(file, "can no longer be run: the test draws no world from its values")
+	d := drawer{t.(*testing.T), p.draw} // a fuzz test draws nothing
 	best, ok := p.bestFit(d, repro)
-	if ok {
-		p.noteOtherValues(t, file, repro.Draws, best.draws)
-		d.call(numbersOf(best.draws), func(world World) {
-			p.setWorld(world)
-			p.draws = best.draws
-			fails, stale = p.rerun(t, file, command)
-		})
+	if !ok {
+		return false
 	}
-	if fails && len(best.draws) > 0 {
-		t.Log("Its world was drawn with " + describeDraws(best.draws))
-	}
-	return fails, stale
+	p.noteOtherValues(d.t, file, repro.Draws, best.draws)
+	d.call(numbersOf(best.draws), func(world World) {
+		p.setWorld(world)
+		p.draws = best.draws
+		run()
+	})
+	return true
 }
 
 // bestFit chooses among the worlds that the draws of a file leave open, by the run of the file in each.

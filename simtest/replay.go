@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -42,21 +41,10 @@ func (p *property) replayOne(t *testing.T, file string) {
 		p.note(t, fmt.Sprintf("not tested, since %s names a file of %s", replayVariable, repro.Scenario))
 		return
 	}
-	if p.draw == nil {
-		p.replayInWorld(t, file, repro)
-		return
+	drawn := p.inWorldOf(t, file, repro, func() { p.replayInWorld(t, file, repro) })
+	if !drawn {
+		p.fatal(t, userPath(file)+" "+noWorld)
 	}
-	d := drawer{t, p.draw}
-	best, ok := p.bestFit(d, repro)
-	if !ok {
-		p.fatal(t, userPath(file)+" can no longer be run: the test draws no world from its values")
-	}
-	p.noteOtherValues(t, file, repro.Draws, best.draws)
-	d.call(numbersOf(best.draws), func(world World) {
-		p.setWorld(world)
-		p.draws = best.draws
-		p.replayInWorld(t, file, repro)
-	})
 }
 
 // replayInWorld goes on with replayOne once the test has its world.
@@ -78,18 +66,30 @@ func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) 
 	}
 	pending := staleFilesOf(t)
 	if err != nil { // it may belong to another world of the test
-		pending.note(file, staleMessage(file, "can no longer be run: it does not fit the world: "+withKnownNames(err).Error()))
+		pending.note(file, misfitMessage(file, err))
 		return
 	}
 	pending.note(file, "")
+	p.fileCommand = p.replayCommand(file)
+	sameness := sameness(repro, result)
 	if repro.Violation != nil && p.settings.debug == "" && holdsInVain(repro, result) {
-		p.replayFitted(t, file, repro, sameness(repro, result))
+		p.replayFitted(t, file, repro, sameness)
 		return
 	}
 	if err := p.writeTrace(result); err != nil {
 		t.Error(err)
 	}
-	p.reportReplay(t, file, result, sameness(repro, result))
+	switch result.Verdict {
+	case checkers.Violated:
+		what := fmt.Sprintf("%s fails. %s\nOnly this run was made, so the steps have no marks of causes.", userPath(file), sameness)
+		p.reportSaved(t, file, file, recorded{Result: result}, what)
+	case checkers.Unknown:
+		p.failWith(t, fmt.Sprintf("%s is unknown: %s", userPath(file), readable(result.Reason)))
+	default:
+		p.note(t, fmt.Sprintf("the run of %s holds. %s Only this run was made: to learn whether a failure is fixed, unset %s.",
+			userPath(file), sameness, replayVariable))
+	}
+	p.debug(t, result, file)
 }
 
 // holdsInVain reports whether a run holds, but has left out steps, faults or choices of its file.
@@ -111,18 +111,19 @@ func (p *property) replayFitted(t *testing.T, file string, repro *store.Repro, s
 	how := hunt.Replays()
 	how.Record = true
 	replay, err := renew(t, repro, how)
+	if err != nil {
+		p.endWithError(t, err, p.fileCommand)
+	}
+	summary := fmt.Sprintf("%s %s. %s", userPath(file), readable(replay.Summary(repro)), sameness)
 	switch {
-	case err != nil:
-		p.endWithError(t, err, p.replayCommand(file))
 	case replay.Result.Verdict == checkers.Violated:
 		if err := p.writeTrace(replay.Result); err != nil {
 			t.Error(err)
 		}
-		which := cmp.Or(replay.Renewal, "the run of its plan fails")
-		p.reportFailing(t, temporaryFile(replay.Result), replay.Result,
-			fmt.Sprintf("%s still fails: its own run holds, but %s. %s", userPath(file), which, sameness))
+		reported := temporaryFile(replay.Result)
+		p.reportSaved(t, reported, reported, recorded{Result: replay.Result}, summary)
 	case replay.Passes() && !replay.SaysLittle():
-		p.note(t, fmt.Sprintf("%s %s. %s", userPath(file), readable(replay.Conclusion()), sameness))
+		p.note(t, summary)
 	default:
 		conclusion := strings.TrimPrefix(replay.Conclusion(), "passes: ")
 		p.failWith(t, fmt.Sprintf("%s is unknown: %s\n%s", userPath(file), readable(conclusion), sameness))
@@ -158,30 +159,6 @@ func sameness(repro *store.Repro, r *scenarios.Result) string {
 		text += " " + readable(skipped) + "."
 	}
 	return text
-}
-
-func (p *property) reportReplay(t *testing.T, file string, r *scenarios.Result, sameness string) {
-	t.Helper()
-	switch r.Verdict {
-	case checkers.Violated:
-		p.reportFailing(t, file, r, fmt.Sprintf("%s fails. %s\nOnly this run was made, so the steps have no marks of causes.",
-			userPath(file), sameness))
-	case checkers.Unknown:
-		p.failWith(t, fmt.Sprintf("%s: unknown: %s", userPath(file), readable(r.Reason)))
-	default:
-		p.note(t, fmt.Sprintf("the run of %s holds. %s Only this run was made: to learn whether a failure is fixed, unset %s.",
-			userPath(file), sameness, replayVariable))
-	}
-	p.debug(t, r, file)
-}
-
-// reportFailing fails the test with a recorded run of a file, as it is.
-func (p *property) reportFailing(t *testing.T, file string, r *scenarios.Result, what string) {
-	t.Helper()
-	run := recorded{Result: r}
-	account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, r)
-	t.Error(report(new(triage.Case), account, what, p.commandsFor(r, file, ""), files))
-	p.noteFailure(account, "A saved failure that still fails", p.replayCommand(file))
 }
 
 // replayCommand returns the command that calls replayOne, with some more variables.

@@ -73,11 +73,7 @@ func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut i
 			leftOut--
 			still, stale := true, "" // unless rerun returns
 			defer func() { fails = fails || still }()
-			if p.draw != nil {
-				still, stale = p.rerunDrawn(t, file, testCommand(t.Name()))
-			} else {
-				still, stale = p.rerun(t, file, testCommand(t.Name()))
-			}
+			still, stale = p.rerun(t, file, testCommand(t.Name()))
 			pending.note(file, stale)
 			if stale != "" {
 				t.Skip("it does not apply to this world")
@@ -91,14 +87,28 @@ func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut i
 // the file no longer applies, rerun returns a message for the caller to report.
 func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale string) {
 	t.Helper()
-	verdict := checkers.Unknown
-	defer func() { sendVerdict(t, filepath.Base(file), verdict) }() // also after t.Fatal
 	repro, err := store.OpenRepro(file)
 	if err != nil {
 		t.Error(err)
+		sendVerdict(t, filepath.Base(file), checkers.Unknown)
 		return true, ""
 	}
-	if err := p.scenario.Check(repro.Config()); err != nil { // it fits no world
+	drawn := p.inWorldOf(t, file, repro, func() { fails, stale = p.rerunInWorld(t, file, repro, command) })
+	if !drawn {
+		return false, staleMessage(file, noWorld)
+	}
+	if fails && len(p.draws) > 0 {
+		t.Log("Its world was drawn with " + describeDraws(p.draws))
+	}
+	return fails, stale
+}
+
+// rerunInWorld goes on with rerun once the test has its world.
+func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, command string) (fails bool, stale string) {
+	t.Helper()
+	verdict := checkers.Unknown
+	defer func() { sendVerdict(t, filepath.Base(file), verdict) }() // also after t.Fatal
+	if err := p.scenario.Check(repro.Config()); err != nil {        // it fits no world
 		t.Errorf("%s: %v", userPath(file), withKnownNames(err))
 		return true, ""
 	}
@@ -135,7 +145,7 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		return false, ""
 	}
 	if err != nil {
-		return false, staleMessage(file, "can no longer be run: it does not fit the world: "+withKnownNames(err).Error())
+		return false, misfitMessage(file, err)
 	}
 	if request.File == "" && p.setupFails(t, replay.Result) {
 		return true, ""
@@ -155,8 +165,9 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 			t.Error(err)
 		}
 	}
+	summary := userPath(file) + " " + readable(replay.Summary(repro))
 	switch {
-	case replay.Result.Verdict == checkers.Violated && judge.Known(p.settings.ignore, replay.Result.Violations):
+	case verdict == checkers.Violated && judge.Known(p.settings.ignore, replay.Result.Violations):
 		own := repro.Violation
 		// The pattern may need a secret that the file lacks.
 		recurs := own != nil && replay.SameViolation && strings.Contains(own.Message, redact.Mask)
@@ -171,28 +182,28 @@ func (p *property) rerun(t testing.TB, file, command string) (fails bool, stale 
 		}
 	case replay.Renewal != "":
 		p.outdated = file
-		p.fail(t, failureOf(replay), fmt.Sprintf("%s still fails: its own run holds, but %s", userPath(file), replay.Renewal), command)
+		p.fail(t, failureOf(replay), summary, command)
 		p.outdated = ""
 		t.Logf("Keep the new file in place of the old one: rm %s", quote(userPath(file)))
 		return true, ""
-	case replay.Result.Verdict == checkers.Violated && request.Shrink:
-		p.fail(t, failureOf(replay), userPath(file)+" still fails", command)
+	case verdict == checkers.Violated && request.Shrink:
+		p.fail(t, failureOf(replay), summary, command)
 		return true, ""
-	case replay.Result.Verdict == checkers.Violated:
-		p.reportSaved(t, file, repro, replay, run)
+	case verdict == checkers.Violated:
+		reported := ""
+		if !request.Temporary {
+			reported = fileWith(run.Result, repro, file)
+		}
+		p.reportSaved(t, file, reported, run, summary)
 		return true, ""
 	case replay.Stale:
-		return false, staleMessage(file, replay.Conclusion())
-	case replay.Result.Verdict == checkers.Unknown:
-		t.Errorf("%s is unknown: %s", userPath(file), readable(replay.Result.Reason))
-	case repro.Violation == nil && replay.AboutList != "":
-		p.note(t, fmt.Sprintf("%s holds. %s", userPath(file), readable(replay.AboutList)))
-	case repro.Violation == nil:
-		t.Logf("%s holds", userPath(file))
-	case replay.SaysLittle():
-		p.note(t, userPath(file)+" "+readable(replay.Conclusion()))
+		return false, staleMessage(file, replay.Summary(repro))
+	case verdict == checkers.Unknown:
+		t.Error(summary)
+	case replay.SaysLittle(), repro.Violation == nil && replay.AboutList != "":
+		p.note(t, summary)
 	default:
-		t.Log(userPath(file) + " " + readable(replay.Conclusion()))
+		t.Log(summary)
 	}
 	return false, ""
 }

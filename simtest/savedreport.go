@@ -11,7 +11,6 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/scenarios"
 )
@@ -45,39 +44,18 @@ func (p *property) recordReplay(t testing.TB, replay *replayer.Replay) (recorded
 	return p.withNeighbors(t, run), nil
 }
 
-// reportSaved fails a test with the report of a saved run that fails as it is.
-func (p *property) reportSaved(t testing.TB, file string, repro *store.Repro, replay *replayer.Replay, run recorded) {
+// reportSaved fails a test with the report of a saved run that fails as it is. Reported is a file that has that
+// run, or "".
+func (p *property) reportSaved(t testing.TB, file, reported string, run recorded, what string) {
 	t.Helper()
-	account, files := explained(run), p.page(t, run, file)+p.writeDisks(t, run.Result)
-	what := userPath(file) + " still fails" + partThatHolds(repro, replay)
-	if repro.Violation == nil {
-		what = userPath(file) + " fails, but its run held when it was saved"
-	}
+	files := p.page(t, run, file) + p.writeDisks(t, run.Result)
 	if strings.HasSuffix(file, triage.UnshrunkSuffix) {
 		files += "\nShrink:    seedbed shrink " + quote(userPath(file))
 	}
-	reported := ""
-	if !requested(t).Temporary {
-		reported = fileWith(run.Result, repro, file)
-	}
+	account := explained(run)
 	t.Error(report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files))
 	p.noteFailure(account, "A saved failure that still fails", p.fileCommand)
 	p.debug(t, run.Result, reported)
-}
-
-// partThatHolds continues "still fails" if only one of the two runs of a file does.
-func partThatHolds(repro *store.Repro, replay *replayer.Replay) string {
-	switch {
-	case replay.OnlyListFails() && !repro.Listed.Only:
-		return " with its list of steps, but no longer with its plan"
-	case repro.Listed != nil && !repro.Listed.Only && replay.SameViolation && !replay.ListFails:
-		text := " with its plan, but no longer with its list of steps. The steps below come from the plan"
-		if replay.AboutList != "" {
-			text += ".\n" + readable(replay.AboutList)
-		}
-		return text
-	}
-	return ""
 }
 
 // asList returns a saved failure as a short list of steps, if its file has none that still fails. Whoever asks for the

@@ -47,3 +47,8 @@ func staleMessage(file, conclusion string) string {
 	return fmt.Sprintf("%s %s\nIf you have fixed its bug, remove the file: rm %s",
 		userPath(file), readable(conclusion), quote(userPath(file)))
 }
+
+// misfitMessage is the message for a file whose run the world has refused.
+func misfitMessage(file string, refusal error) string {
+	return staleMessage(file, "can no longer be run: it does not fit the world: "+withKnownNames(refusal).Error())
+}

@@ -6,10 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/whatif"
@@ -24,16 +21,7 @@ func (p *property) answerPlayground(t testing.TB, repro *store.Repro) error {
 	if !replay.SameViolation && !requested(t).AnyWorld {
 		return nil
 	}
-	config := repro.Reported()
-	if replay.Result.Verdict == checkers.Violated {
-		config = p.asList(t, friend.Of(replay.Result).Listed()).Config
-	}
-	config.Record = true
-	run, err := executor.Run(t.Context(), p.scenario, config)
-	if err != nil {
-		return err
-	}
-	session, err := whatif.New(p.scenario, run, p.pathOfChangedRun)
+	session, err := whatif.Open(t.Context(), p.triage(t).Shrink, repro, replay.Result, p.pathOfChangedRun)
 	if err != nil {
 		return err
 	}

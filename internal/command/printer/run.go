@@ -7,8 +7,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
 )
@@ -71,41 +69,4 @@ func (f Files) Lines() []string {
 		lines = append(lines, "Disks:   "+f.Disks)
 	}
 	return lines
-}
-
-// ReplayResult says whether the replay shows what the file expects.
-func ReplayResult(repro *store.Repro, replay *replayer.Replay) string {
-	expected := "the saved run held"
-	if repro.Violation != nil {
-		expected = "the saved run violated " + repro.Violation.Checker
-	}
-	planted := repro.Mistake
-	left := planted != "" && replay.Result.Config.Mistake == "" // out of the run
-	switch {
-	case left && replay.Result.Verdict == checkers.Holds:
-		return fmt.Sprintf("Without injected bug %s this run holds; with it, %s.", planted, expected)
-	case left && replay.SameViolation:
-		return fmt.Sprintf("The run fails without injected bug %s too.", planted)
-	case replay.Renewal != "" && replay.Result.Verdict == checkers.Violated:
-		return fmt.Sprintf("The file still fails: its own run holds, but %s.", replay.Renewal)
-	case replay.OnlyListFails() && replay.SameViolation:
-		return "Reproduced by the file's list of steps. Its plan no longer fails that way: the code or the file has changed."
-	case replay.SameTrace && replay.SameViolation:
-		return "Reproduced: the run is the same as the saved one, event for event."
-	case replay.SameViolation && replay.Result.Verdict == checkers.Holds:
-		return fmt.Sprintf("The run holds, as the saved one did, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
-	case replay.SameViolation:
-		return fmt.Sprintf("Reproduced, but it is a different run (trace hash was %v): the code or the file has changed.", repro.TraceHash)
-	case replay.Result.Verdict == checkers.Violated:
-		found := replay.Result.Violations[0]
-		if saved := repro.Violation; saved != nil && saved.Checker == found.Checker {
-			return fmt.Sprintf("Not reproduced: the saved run violated %s. This run violates %s.",
-				Property(saved.Checker, saved.Kind), Property(found.Checker, found.Kind))
-		}
-		return fmt.Sprintf("Not reproduced: %s, and this run violates %s.", expected, found.Checker)
-	case replay.Result.Verdict == checkers.Unknown: // the title has the reason
-		return fmt.Sprintf("Not reproduced: %s. This run does not show that it is fixed: hunt again.", expected)
-	default:
-		return fmt.Sprintf("Not reproduced: %s. The file %s.", expected, replay.Conclusion())
-	}
 }

@@ -36,8 +36,11 @@ type CorpusEntry struct {
 	Reason                   string // why the verdict is unknown
 	Renewal                  string // as in [Replay]
 	Conclusion               string // [Replay.Conclusion], if the failure is gone
+	Summary                  string // [Replay.Summary]
 
 	renewed *runspec.RunSpec // the run that stands for the repro; nil if that is not known
+	verdict checkers.Verdict // of the replay that has found that run
+	summary string           // likewise
 }
 
 // OpenCorpus reads all files named *.repro.json in a directory.
@@ -80,6 +83,7 @@ func (c *Corpus) Renew(ctx context.Context, how Options) error {
 			return fmt.Errorf("%s: %w", e.Path, err)
 		}
 		e.renewed, e.Renewal = new(runspec.Of(e.Repro.Scenario, replay.Result.Config)), replay.Renewal
+		e.verdict, e.summary = replay.Result.Verdict, replay.Summary(e.Repro)
 		e.Reason = replay.Result.Reason
 		if replay.Passes() {
 			e.Conclusion = replay.Conclusion()
@@ -104,6 +108,10 @@ func (e *CorpusEntry) SetOutcome(o *executor.Outcome) {
 	}
 	e.SameTrace = o.Hash == e.Repro.TraceHash
 	e.SameViolation = savedRun{e.Repro}.matches(e.Verdict, o.Violations)
+	e.Summary = e.summary
+	if e.Verdict != e.verdict { // the replay was stuck, or the code is not deterministic
+		e.Summary = fmt.Sprintf("has the verdict %v", e.Verdict)
+	}
 }
 
 // Doubt returns why repros that have run say nothing about their failures, if some do.

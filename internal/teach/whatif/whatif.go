@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -47,6 +48,22 @@ func New(s *scenarios.Scenario, r *scenarios.Result, pathOf func(*store.Repro) s
 			"seedbed view shows it")
 	}
 	return &Session{scenario: s, pathOf: pathOf, runs: []*variant{{Result: r}}}, nil
+}
+
+// Open returns the session for the run that the report of a saved failure tells. Replayed is the result of its exact replay.
+// If that fails without a list of steps, shrink makes one.
+func Open(ctx context.Context, shrink shrinker.Shrink, repro *store.Repro, replayed *scenarios.Result, pathOf func(*store.Repro) string) (*Session, error) {
+	switch {
+	case replayed.Verdict != checkers.Violated:
+		replayed.Config = repro.Reported()
+	case friend.Of(replayed).Listed().Config.Steps == nil:
+		shrink.List(ctx, replayed)
+	}
+	run, err := triage.Record(ctx, shrink.Scenario, replayed)
+	if err != nil {
+		return nil, err
+	}
+	return New(shrink.Scenario, run, pathOf)
 }
 
 type request struct {
