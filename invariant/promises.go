@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/sim"
 )
@@ -190,7 +191,8 @@ func (p *promise[M, S]) fail(f failure, forgetful []sim.NodeID) {
 		text += p.lostState(member, f)
 	}
 	if f.flipped != 0 {
-		text += fmt.Sprintf("\nA server that finds its data damaged may halt. If yours need not survive that, add %q to Setup.Without.", "bitrot")
+		text += "\nA server that finds its data damaged may halt."
+		text += audience.ForAuthor(` If yours need not survive that, add "bitrot" to Setup.Without.`)
 	}
 	p.violate("%s", text)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
@@ -43,8 +44,8 @@ func (r *run) awaitNodes(heal func()) {
 			if reason == nil || r.over() || !doubtful(id) || lastEnding(w, id).At <= healed+bound {
 				continue
 			}
-			w.Violate("liveness", "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v\n"+
-				"If that is intended, list it in Setup.MayExit.", w.Name(id), bound, reason)
+			w.Violate("liveness", "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v%s",
+				w.Name(id), bound, reason, audience.ForAuthor("\nIf that is intended, list it in Setup.MayExit."))
 		}
 	}
 }

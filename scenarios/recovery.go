@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
@@ -101,7 +102,7 @@ func (r *run) recordUnfinished(when, missing, details string) {
 			clients = append(clients, w.Name(id))
 		}
 	}
-	what := "the servers still had not finished" + cmp.Or(missing, ": Setup.Done returns false.")
+	what := "the servers still had not finished" + cmp.Or(missing, audience.ForAuthor(": Setup.Done returns false")+".")
 	if len(clients) > 0 {
 		what = sketch.And(clients) + " still had not finished."
 	}
@@ -111,11 +112,11 @@ func (r *run) recordUnfinished(when, missing, details string) {
 	}
 	text += blockedGoroutines(w)
 	if r.setup.Core == 0 && r.setup.Groups == nil && !r.setup.RestDown && friend.Of(r.injector).HasLastingFaults() {
-		text += fmt.Sprintf("The faults of the other servers never end. A system that needs all servers sets Setup.Core to %d.",
-			len(r.servers))
+		text += "The faults of the other servers never end."
+		text += audience.ForAuthor(fmt.Sprintf(" A system that needs all servers sets Setup.Core to %d.", len(r.servers)))
 		const largestGroup = 5
 		if len(r.servers) > largestGroup {
-			text += "\nOne that needs a quorum in each of several groups sets Setup.Groups."
+			text += audience.ForAuthor("\nOne that needs a quorum in each of several groups sets Setup.Groups.")
 		}
 	}
 	r.recordFinding(text)

@@ -20,18 +20,23 @@ var isLearner = os.Getenv(variable) != ""
 // IsLearner reports whether a learner reads the reports of this process. That must change only their words, and no run.
 func IsLearner() bool { return isLearner }
 
+// ForAuthor returns advice about the test, or "" if a learner reads the report.
+func ForAuthor(advice string) string {
+	if isLearner {
+		return ""
+	}
+	return advice
+}
+
 var (
 	fieldOfSetup = regexp.MustCompile(`\bSetup\.[A-Z]`)
 	// A sentence ends with a period and a space, or with its line.
 	sentence = regexp.MustCompile(`\S.*?(\. +|$)`)
 )
 
-// notDone ends a sentence whose beginning a learner needs.
-const notDone = ": Setup.Done returns false."
-
 // WithoutSetup removes the sentences that name a field of scenarios.Setup from a text, and the lines that have no others.
 func WithoutSetup(text string) string {
-	lines := strings.Split(strings.ReplaceAll(text, notDone, "."), "\n")
+	lines := strings.Split(text, "\n")
 	for i, line := range slices.Backward(lines) {
 		if !fieldOfSetup.MatchString(line) {
 			continue

@@ -11,7 +11,6 @@ func TestOnlySentencesAboutTheSetupAreRemoved(t *testing.T) {
 		{"  A message takes 1.2s. If delays are shorter, set Setup.MaxDelay to its bound.", "  A message takes 1.2s."},
 		{"it halts: disk full\nIf that is intended, list it in Setup.MayExit.\nlast", "it halts: disk full\nlast"},
 		{"First. Setup.Done can make the run wait longer. Last.", "First. Last."},
-		{"30s later the servers had not finished: Setup.Done returns false.\n", "30s later the servers had not finished.\n"},
 		{`Add "outage" to Setup.Without.`, ""},
 		{"a.go:3:1: undefined: Setup\n\n  indented ", "a.go:3:1: undefined: Setup\n\n  indented "},
 	} {

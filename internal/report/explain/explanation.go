@@ -93,7 +93,6 @@ func Run(result *scenarios.Result, neighbors ...Neighbor) *Explanation {
 	if e.Headline == "" && r.violation != nil {
 		e.Headline = r.violation.Checker + ": " + r.violation.Message
 	}
-	e.fitAudience()
 	return e
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -17,7 +18,7 @@ const notableDelay = 200 * time.Millisecond
 // longDelay returns a sentence that names Setup.MaxDelay, if the failure needs a fault that has made a message very late,
 // or has paused a client for long. Otherwise it returns none.
 func (r *run) longDelay(neighbors []Neighbor) []string {
-	const advice = "If the protocol assumes that delays are shorter, set Setup.MaxDelay to its bound."
+	advice := audience.ForAuthor(" If the protocol assumes that delays are shorter, set Setup.MaxDelay to its bound.")
 	var latest, pause time.Duration
 	if r.result.Config.Steps != nil {
 		latest = r.longestNeededFlight(neighbors)
@@ -39,9 +40,9 @@ func (r *run) longDelay(neighbors []Neighbor) []string {
 	case max(latest, pause) < notableDelay:
 		return nil
 	case pause > latest:
-		return []string{fmt.Sprintf("A client pauses for %v. %s", pause, advice)}
+		return []string{fmt.Sprintf("A client pauses for %v.%s", pause, advice)}
 	}
-	return []string{fmt.Sprintf("The failure needs one message to take %v. %s", latest.Round(time.Millisecond), advice)}
+	return []string{fmt.Sprintf("The failure needs one message to take %v.%s", latest.Round(time.Millisecond), advice)}
 }
 
 // needs reports whether the run has been seen to pass without an entry, or without all of a long plan.

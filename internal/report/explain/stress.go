@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/faults"
 )
@@ -20,17 +21,19 @@ func (r *run) stress() (sentences []string) {
 		switch f := e.Fault.(type) {
 		case faults.LongValues:
 			if !slices.ContainsFunc(r.result.Plan, damagesWrites) { // otherwise the values only make a write cross a sector
-				sentences = append(sentences, fmt.Sprintf("The clients write values of %d bytes. "+
-					`If the system need not take values that long, add "longvalues" to Setup.Without.`, f.Bytes))
+				advice := audience.ForAuthor(` If the system need not take values that long, add "longvalues" to Setup.Without.`)
+				sentences = append(sentences, fmt.Sprintf("The clients write values of %d bytes.%s", f.Bytes, advice))
 			}
 		case faults.Outage:
-			sentences = append(sentences, `If the system need not outlast an outage of minutes, add "outage" to Setup.Without.`)
+			if !audience.IsLearner() {
+				sentences = append(sentences, `If the system need not outlast an outage of minutes, add "outage" to Setup.Without.`)
+			}
 		}
 	}
 	rested := result.Rested()
 	if rested > 0 {
-		sentences = append(sentences, fmt.Sprintf("The violation comes %v after the clients have finished. If the system "+
-			"need not be right for that long, set Setup.Rest to a shorter time, or to -1 for none.", rested.Round(time.Second)))
+		advice := audience.ForAuthor(" If the system need not be right for that long, set Setup.Rest to a shorter time, or to -1 for none.")
+		sentences = append(sentences, fmt.Sprintf("The violation comes %v after the clients have finished.%s", rested.Round(time.Second), advice))
 	}
 	return slices.Compact(sentences)
 }

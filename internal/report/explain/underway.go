@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -30,5 +31,6 @@ func (n *nodeRun) stillUnderWay(printed []*steps.Step) []string {
 		others := fmt.Sprintf("%d more", len(messages)-most)
 		messages = append(messages[:most], others)
 	}
-	return []string{"Still under way at the final check: " + enumerate(messages) + ". Setup.Done can make the run wait longer."}
+	advice := audience.ForAuthor(" Setup.Done can make the run wait longer.")
+	return []string{"Still under way at the final check: " + enumerate(messages) + "." + advice}
 }
