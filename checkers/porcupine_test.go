@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
-	"seedbed.example/sim/history"
 )
 
 // linearizableEtcd lists the linearizable logs among Jepsen's logs of etcd,
@@ -36,16 +36,16 @@ func porcupineData(t *testing.T) string {
 }
 
 // checkFile checks a recording as the command line does.
-func checkFile(t *testing.T, path string, format history.Format) LinearizabilityResult {
+func checkFile(t *testing.T, path string, format historyfile.Format) LinearizabilityResult {
 	t.Helper()
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := history.Detect(text[:min(len(text), history.DetectionLength)]); err != nil || got != format {
+	if got, err := historyfile.Detect(text[:min(len(text), historyfile.DetectionLength)]); err != nil || got != format {
 		t.Fatalf("%s was detected as %q, %v; want %q", path, got, err, format)
 	}
-	recording, err := history.Decode(strings.NewReader(string(text)), format)
+	recording, err := historyfile.Decode(strings.NewReader(string(text)), format)
 	if err != nil {
 		t.Fatalf("%s: %v", path, err)
 	}
@@ -72,7 +72,7 @@ func TestEtcdLogsMatchPorcupine(t *testing.T) {
 			if slices.Contains(linearizableEtcd, number) {
 				want = Holds
 			}
-			result := checkFile(t, filepath.Join(dir, name), history.JepsenLog)
+			result := checkFile(t, filepath.Join(dir, name), historyfile.JepsenLog)
 			if result.Verdict != want {
 				t.Errorf("%v, want %v", result, want)
 			}
@@ -87,7 +87,7 @@ func TestKeyValueLogsMatchPorcupine(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			result := checkFile(t, filepath.Join(porcupineData(t), "kv", name+".txt"), history.PorcupineKV)
+			result := checkFile(t, filepath.Join(porcupineData(t), "kv", name+".txt"), historyfile.PorcupineKV)
 			if result.Verdict != want {
 				t.Errorf("%v, want %v", result, want)
 			}

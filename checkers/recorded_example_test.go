@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
-	"seedbed.example/sim/history"
 )
 
 // A history that was recorded outside a simulation, here by Jepsen, is checked in the same way.
@@ -19,11 +19,11 @@ func ExampleLinearizable_recorded() {
 {:process 1, :type :invoke, :f :read, :value nil}
 {:process 1, :type :ok, :f :read, :value nil}
 `
-	format, err := history.Detect([]byte(recorded))
+	format, err := historyfile.Detect([]byte(recorded))
 	if err != nil {
 		log.Fatal(err)
 	}
-	recording, err := history.Decode(strings.NewReader(recorded), format)
+	recording, err := historyfile.Decode(strings.NewReader(recorded), format)
 	if err != nil {
 		log.Fatal(err)
 	}

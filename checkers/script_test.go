@@ -55,7 +55,7 @@ func script(t testing.TB, text string) *history.History {
 }
 
 func scriptInput(words []string) (in history.Input, ok bool) {
-	for _, f := range history.Functions() {
+	for f := range history.Subscribe + 1 {
 		if f.String() == words[0] {
 			in.F, in.Key, ok = f, words[1], true
 		}

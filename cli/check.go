@@ -15,9 +15,9 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/textfile"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/search/historycheck"
-	"seedbed.example/sim/history"
 )
 
 // checkHeap is the size of the heap at which a check begins to save memory instead of time.
@@ -26,7 +26,7 @@ const checkHeap = 300 << 20
 // checkObject is the result of checking a history as JSON.
 type checkObject struct {
 	File        string               `json:"file"`
-	Input       history.Format       `json:"input"`
+	Input       historyfile.Format   `json:"input"`
 	Model       string               `json:"model"`
 	Checker     string               `json:"checker"`             // of the property that the verdict is about
 	Level       string               `json:"level,omitempty"`     // of transactions: the one that is required
@@ -152,7 +152,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			if outputs.html != "" || porcupine != "" {
 				checked.History = q.Prepared(recording.History)
-				checked.Faults = recording.Faults()
+				checked.Faults = recording.Faults
 				checked.Initial = checked.History.Len() - recording.History.Len()
 			}
 			unwritten := a.writeCheckPages(c.Context(), checked, &outputs.html, &porcupine)
@@ -243,7 +243,7 @@ func levelNamed(name string) (isolation.Level, error) {
 }
 
 // modelFor returns id, or if it is "" the model that the recording names.
-func modelFor(recording *history.Recording, id string) (string, error) {
+func modelFor(recording *historyfile.Recording, id string) (string, error) {
 	if id == "" {
 		id = recording.Model
 	}

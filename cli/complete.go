@@ -8,13 +8,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
-	"seedbed.example/sim/history"
 )
 
 // A completer returns the names that may stand at a place, after the arguments of a command.
@@ -37,7 +37,7 @@ func (a *app) addCompletions(root *cobra.Command) {
 		"mistake": names(a.mistakeNames), "faults": namesOrFiles(profileNames), "set": a.completeSetting,
 		"strategy": names(strategyNames), "domains": names(words(strategy.DefaultDomains...)),
 		"model": names(modelNames), "level": names(levelNames), "design": names(designNames),
-		"format": names(words("text", "json")), "input": names(words(history.Formats()...)),
+		"format": names(words("text", "json")), "input": names(words(historyfile.Formats()...)),
 		"fleet": names(words("embedded")),
 	}
 	var add func(c *cobra.Command)

@@ -15,8 +15,8 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/search/historycheck"
-	"seedbed.example/sim/history"
 )
 
 // readingStopped says why a history was not read or checked to its end.
@@ -27,8 +27,8 @@ func (s readingStopped) Error() string { return s.reason }
 // readRecording reads a history from a file, a directory of Jepsen's store, or standard input. If ctx
 // ends or a budget other than 0 is used up, the error is a [readingStopped].
 func (a *app) readRecording(ctx context.Context, path, input, model string, budget time.Duration,
-) (*history.Recording, error) {
-	format := history.Format(input)
+) (*historyfile.Recording, error) {
+	format := historyfile.Format(input)
 	if input != "" {
 		if err := knownFormat(format); err != nil {
 			return nil, err
@@ -45,7 +45,7 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		defer stop()
 	}
 	// Nothing can interrupt the opening or reading of a pipe, so another goroutine does it.
-	var recording *history.Recording
+	var recording *historyfile.Recording
 	source, done := &countingReader{ctx: reading}, make(chan error, 1)
 	go func() {
 		var err error
@@ -63,7 +63,7 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		return nil, readingStopped{fmt.Sprintf("%s after reading %s of the history", why, source.size())}
 	}
 	recording.Model = historycheck.ModelOf(recording, path)
-	for _, note := range recording.Notes() {
+	for _, note := range recording.Notes {
 		fmt.Fprintf(a.err, "%s: %s\n", textfile.Name(path), note)
 	}
 	return recording, nil
@@ -102,24 +102,24 @@ func (c *countingReader) Read(p []byte) (int, error) {
 func (c *countingReader) size() string { return humanize.Bytes(c.read.Load()) }
 
 // decodeFile reads a file through source. It detects the format if that is "".
-func decodeFile(source *countingReader, path string, format history.Format, model string) (*history.Recording, error) {
+func decodeFile(source *countingReader, path string, format historyfile.Format, model string) (*historyfile.Recording, error) {
 	file, err := textfile.Open(path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
 	source.text = file
-	const enough = 64 * history.DetectionLength // a build tool may print much before Jepsen's first line
+	const enough = 64 * historyfile.DetectionLength // a build tool may print much before Jepsen's first line
 	var beginning []byte
 	if format == "" {
 		if beginning, err = io.ReadAll(io.LimitReader(source, enough)); err == nil {
-			format, err = history.Detect(beginning)
+			format, err = historyfile.Detect(beginning)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", textfile.Name(path), err)
 		}
 	}
-	recording, err := history.DecodeAs(io.MultiReader(bytes.NewReader(beginning), source), format, model)
+	recording, err := historyfile.DecodeAs(io.MultiReader(bytes.NewReader(beginning), source), format, model)
 	if err != nil {
 		return nil, fmt.Errorf("%s, read as %s: %w", textfile.Name(path), format, err)
 	}
@@ -166,9 +166,9 @@ func isDirectory(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-func knownFormat(format history.Format) error {
+func knownFormat(format historyfile.Format) error {
 	unknown := &unknownName{What: "input format", Name: string(format)}
-	for _, f := range history.Formats() {
+	for _, f := range historyfile.Formats() {
 		if f == format {
 			return nil
 		}

@@ -49,7 +49,7 @@ func operation(line string) (in, out any) {
 	call, answer, _ := strings.Cut(line, " -> ")
 	words := strings.Fields(call)
 	input := history.Input{Key: "x"}
-	for _, f := range history.Functions() {
+	for f := range history.Subscribe + 1 {
 		if f.String() == words[0] {
 			input.F = f
 		}

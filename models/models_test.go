@@ -288,7 +288,7 @@ func TestHashDependsOnTheOrderOfAppends(t *testing.T) {
 
 func TestAcceptsRefusesUnsupportedOperations(t *testing.T) {
 	for _, model := range All() {
-		for _, f := range append(history.Functions(), 99) {
+		for f := range history.Subscribe + 2 { // the last one is unknown
 			var h history.History
 			h.Return(h.Invoke(1, 0, history.Input{F: f, From: "a", To: "b", Amount: 1}), 0, history.OK, history.Output{})
 			err := model.Accepts(&h)

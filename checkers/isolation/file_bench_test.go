@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/sim/history"
 )
 
@@ -45,7 +46,7 @@ func BenchmarkFile(b *testing.B) {
 	b.Run("read and check", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
-			r, err := history.Decode(bytes.NewReader(edn), history.JepsenEDN)
+			r, err := historyfile.Decode(bytes.NewReader(edn), historyfile.JepsenEDN)
 			if err != nil {
 				b.Fatal(err)
 			}

@@ -31,8 +31,11 @@ func parse(lines ...string) *history.History {
 		}
 		call, answer, found := strings.Cut(line, " -> ")
 		name, value, _ := strings.Cut(call, " ")
-		all := history.Functions()
-		in.F = all[slices.IndexFunc(all, func(f history.Function) bool { return f.String() == name })]
+		for f := range history.Subscribe + 1 {
+			if f.String() == name {
+				in.F = f
+			}
+		}
 		if in.F == history.Add {
 			in.Amount, _ = strconv.ParseInt(value, 10, 64)
 		} else {

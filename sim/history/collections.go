@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // Elements returns the answer to a [Read] of a set or to a [Drain], such as [1 2 'a b'].
@@ -25,7 +27,7 @@ func ParseElements(text string) ([]string, error) {
 	rest, closed := strings.CutSuffix(rest, "]")
 	elements := make([]string, 0, 1+strings.Count(rest, " "))
 	if !opened || !closed || !eachItem(rest, " ", func(w *words) { elements = append(elements, w.next()) }) {
-		return nil, fmt.Errorf("%s: want elements such as [1 2 'a b']", excerpt(text))
+		return nil, fmt.Errorf("%s: want elements such as [1 2 'a b']", prose.Excerpt(text))
 	}
 	return elements, nil
 }
@@ -56,7 +58,7 @@ func ParseAccounts(text string) ([]Account, error) {
 		w.expect("=")
 		accounts = append(accounts, Account{name, w.next()})
 	}) {
-		return nil, fmt.Errorf("%s: want balances such as alice=3 bob=0", excerpt(text))
+		return nil, fmt.Errorf("%s: want balances such as alice=3 bob=0", prose.Excerpt(text))
 	}
 	return accounts, nil
 }
@@ -135,7 +137,7 @@ func ParseRecords(text string) ([]Record, error) {
 		records = append(records, r)
 	}) {
 		return nil, fmt.Errorf("%s: want records such as x=a@0, y=b@7, each KEY=VALUE or KEY=VALUE@OFFSET",
-			excerpt(text))
+			prose.Excerpt(text))
 	}
 	return records, nil
 }

@@ -66,6 +66,16 @@ func (o Outcome) String() string {
 // An ID identifies an operation in a history.
 type ID int
 
+// Of returns the history that has these operations, which must be in the order of their calls. Their fields Invoked and
+// Returned give the order of events, whatever their times are. The history keeps the slice.
+func Of(operations []Operation) *History {
+	h := &History{operations: operations}
+	for i := range operations {
+		h.sequence = max(h.sequence, operations[i].Invoked, operations[i].Returned)
+	}
+	return h
+}
+
 // Invoke records the call of an operation.
 func (h *History) Invoke(client int, now time.Duration, input any) ID {
 	h.sequence++

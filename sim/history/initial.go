@@ -17,7 +17,15 @@ func (h *History) After(initial ...Input) *History {
 		longer.sequence += 2
 	}
 	for _, in := range initial {
-		out := Output{Value: in.Value, Found: in.F == Propose, Applied: true}.used(in.F)
+		var out Output
+		switch in.F {
+		case CAS, Transfer:
+			out.Applied = true
+		case Propose:
+			out = Output{Value: in.Value, Found: true}
+		case Txn, Send, Poll, SendPoll:
+			out.Value = in.Value
+		}
 		longer.Return(longer.Invoke(client, 0, in), 0, OK, out)
 	}
 	added := 2 * uint64(len(initial))

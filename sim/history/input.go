@@ -2,8 +2,6 @@ package history
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 )
 
 // An Input is a request to the key-value pair, list, consensus, queue, counter,
@@ -60,117 +58,20 @@ const (
 	Subscribe // like Assign, but the server may move the client's positions between any two polls
 )
 
-// functions has the name of each [Function] and the fields of [Input] and
-// [Output] that all its answers have, with their names in JSON. Answers with
-// "found" also have "value" if found is true.
-var functions = [...]struct {
-	name   string
-	input  []string
-	output string
-}{
-	Read:     {"read", nil, "found"},
-	Write:    {"write", []string{"value"}, ""},
-	Append:   {"append", []string{"value"}, ""},
-	CAS:      {"cas", []string{"old", "value"}, "applied"},
-	Delete:   {"delete", nil, ""},
-	Propose:  {"propose", []string{"value"}, "found"},
-	Enqueue:  {"enqueue", []string{"value"}, ""},
-	Dequeue:  {"dequeue", nil, "found"},
-	Add:      {"add", []string{"amount"}, ""},
-	Deposit:  {"deposit", []string{"to", "amount"}, ""},
-	Transfer: {"transfer", []string{"from", "to", "amount"}, "applied"},
-	Acquire:  {"acquire", []string{"value"}, "found"},
-	Release:  {"release", []string{"value"}, ""},
-	Txn:      {"txn", []string{"value"}, "value"},
-
-	Insert:    {"insert", []string{"value"}, ""},
-	Drain:     {"drain", nil, "found"},
-	Generate:  {"generate", nil, "found"},
-	Send:      {"send", []string{"value"}, "value"},
-	Poll:      {"poll", nil, "value"},
-	SendPoll:  {"send-poll", []string{"value"}, "value"},
-	Assign:    {"assign", []string{"value"}, ""},
-	Subscribe: {"subscribe", []string{"value"}, ""},
-}
-
-// Functions returns all functions.
-func Functions() []Function {
-	all := make([]Function, len(functions))
-	for i := range all {
-		all[i] = Function(i)
-	}
-	return all
-}
-
-// functionNamed returns the function with that name in JSON.
-func functionNamed(name string) (Function, error) {
-	var names []string
-	for _, f := range Functions() {
-		if f.String() == name {
-			return f, nil
-		}
-		names = append(names, f.String())
-	}
-	last := len(names) - 1
-	return 0, fmt.Errorf("f %s: want %s or %s", excerpt(name), strings.Join(names[:last], ", "), names[last])
+// functionNames has the name of each [Function].
+var functionNames = [...]string{
+	Read: "read", Write: "write", Append: "append", CAS: "cas", Delete: "delete", Propose: "propose",
+	Enqueue: "enqueue", Dequeue: "dequeue", Add: "add", Deposit: "deposit", Transfer: "transfer", Acquire: "acquire",
+	Release: "release", Txn: "txn", Insert: "insert", Drain: "drain", Generate: "generate", Send: "send",
+	Poll: "poll", SendPoll: "send-poll", Assign: "assign", Subscribe: "subscribe",
 }
 
 // String returns the name of the function in JSON, such as "read".
 func (f Function) String() string {
-	if f.known() {
-		return functions[f].name
+	if int(f) < len(functionNames) {
+		return functionNames[f]
 	}
 	return fmt.Sprintf("Function(%d)", uint8(f))
-}
-
-func (f Function) known() bool { return int(f) < len(functions) }
-
-// uses reports whether the function uses a field of [Input].
-func (f Function) uses(field string) bool {
-	return f.known() && slices.Contains(functions[f].input, field)
-}
-
-// output returns the field of [Output] that all answers have, or "".
-func (f Function) output() string {
-	if f.known() {
-		return functions[f].output
-	}
-	return ""
-}
-
-// used returns the input without the fields that its function does not use.
-func (in Input) used() Input {
-	used := Input{F: in.F, Final: in.Final, Key: in.Key}
-	if in.F.uses("value") {
-		used.Value = in.Value
-	}
-	if in.F.uses("old") {
-		used.Old = in.Old
-	}
-	if in.F.uses("from") {
-		used.From = in.From
-	}
-	if in.F.uses("to") {
-		used.To = in.To
-	}
-	if in.F.uses("amount") {
-		used.Amount = in.Amount
-	}
-	return used
-}
-
-// used returns the output without the fields that an answer to f does not use.
-func (out Output) used(f Function) Output {
-	switch {
-	case f.output() == "applied":
-		return Output{Applied: out.Applied}
-	case f.output() == "value":
-		return Output{Value: out.Value}
-	case f.output() == "found" && out.Found:
-		return Output{Value: out.Value, Found: true}
-	default:
-		return Output{}
-	}
 }
 
 // String returns the input as text, such as: write x "1".
@@ -179,26 +80,25 @@ func (in Input) String() string {
 	if in.Key != "" {
 		call += " " + in.Key
 	}
-	if in.F.uses("amount") {
-		call = fmt.Sprintf("%s %d", call, in.Amount)
-	}
-	if in.F.uses("from") {
-		call = fmt.Sprintf("%s from %q", call, in.From)
-	}
-	switch {
-	case in.F == Txn, in.F == Send, in.F == SendPoll:
+	switch in.F {
+	case Add:
+		return fmt.Sprintf("%s %d", call, in.Amount)
+	case Deposit:
+		return fmt.Sprintf("%s %d to %q", call, in.Amount, in.To)
+	case Transfer:
+		return fmt.Sprintf("%s %d from %q to %q", call, in.Amount, in.From, in.To)
+	case Txn, Send, SendPoll:
 		return fmt.Sprintf("%s [%s]", call, in.Value)
-	case in.F == Assign, in.F == Subscribe:
+	case Assign, Subscribe:
 		return call + " " + in.Value
-	case in.Value == "" && (in.F == Acquire || in.F == Release): // a lock without owners
-		return call
-	case in.F.uses("to"):
-		return fmt.Sprintf("%s to %q", call, in.To)
-	case in.F.uses("old"):
+	case CAS:
 		return fmt.Sprintf("%s %q to %q", call, in.Old, in.Value)
-	case in.F.uses("value"):
+	case Write, Append, Propose, Enqueue, Insert:
 		return fmt.Sprintf("%s %q", call, in.Value)
-	default:
-		return call
+	case Acquire, Release:
+		if in.Value != "" { // a lock may have no owners
+			return fmt.Sprintf("%s %q", call, in.Value)
+		}
 	}
+	return call
 }

@@ -3,6 +3,8 @@ package history
 import (
 	"fmt"
 	"strings"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // A Step is one read, write or append of a transaction.
@@ -102,11 +104,11 @@ func (s Step) check() error {
 	case int(s.F) >= len(stepNames):
 		return fmt.Errorf("%v in a transaction: want read, write or append", s.F)
 	case s.Key == "" || strings.Contains(s.Key, " "):
-		return fmt.Errorf("key %s: want one without spaces", excerpt(s.Key))
+		return fmt.Errorf("key %s: want one without spaces", prose.Excerpt(s.Key))
 	case strings.Contains(s.Value, ", "):
-		return fmt.Errorf("value %s: want one without a comma before a space", excerpt(s.Value))
+		return fmt.Errorf("value %s: want one without a comma before a space", prose.Excerpt(s.Value))
 	case s.F == Append && !isElement(s.Value):
-		return fmt.Errorf("element %s of a list: want one without spaces and brackets", excerpt(s.Value))
+		return fmt.Errorf("element %s of a list: want one without spaces and brackets", prose.Excerpt(s.Value))
 	}
 	return nil
 }
@@ -131,7 +133,7 @@ func ParseSteps(text string) ([]Step, error) {
 	for part := range strings.SplitSeq(text, ", ") {
 		s, ok := parseStep(part)
 		if !ok {
-			return nil, fmt.Errorf(`%s: want steps such as "r x", "w y 1" and "append z 2", separated by a comma and a space`, excerpt(part))
+			return nil, fmt.Errorf(`%s: want steps such as "r x", "w y 1" and "append z 2", separated by a comma and a space`, prose.Excerpt(part))
 		}
 		steps = append(steps, s)
 	}

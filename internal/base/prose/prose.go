@@ -107,3 +107,12 @@ func Ordinal(n int) string {
 	}
 	return fmt.Sprintf("%d%s", n, ending)
 }
+
+// Excerpt quotes text for an error message, shortened if necessary.
+func Excerpt(text string) string {
+	const limit = 60
+	if len(text) > limit {
+		return fmt.Sprintf("%q...", strings.ToValidUTF8(text[:limit], ""))
+	}
+	return fmt.Sprintf("%q", text)
+}

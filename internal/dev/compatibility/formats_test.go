@@ -17,6 +17,8 @@ import (
 
 	seedbedmodule "seedbed.example/internal/base/module"
 	"seedbed.example/internal/dev/compatibility"
+	"seedbed.example/internal/dev/historytest"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
@@ -24,7 +26,6 @@ import (
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
-	"seedbed.example/sim/history"
 )
 
 func unmarshal[T any](t *testing.T, text string) (value T) {
@@ -94,20 +95,17 @@ func runPlan(t *testing.T, file string) {
 // The name of a history has the verdict of the run that recorded it.
 func checkHistory(t *testing.T, file string) {
 	stored := read(t, file)
-	recording, err := history.Decode(bytes.NewReader(stored), history.JSONLines)
+	recording, err := historyfile.Decode(bytes.NewReader(stored), historyfile.JSONLines)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var written bytes.Buffer
-	if err := history.Encode(&written, recording.History, recording.Model); err != nil {
-		t.Fatal(err)
-	}
+	written := historytest.JSONLines(recording.History, recording.Model)
 	lines := func(text []byte) any {
 		all := decode(t, fmt.Appendf(nil, "[%s]", bytes.ReplaceAll(bytes.TrimSpace(text), []byte("\n"), []byte(","))))
 		delete(all.([]any)[0].(map[string]any), "seedbed-history")
 		return all
 	}
-	checkWhole(t, "", lines(stored), lines(written.Bytes()))
+	checkWhole(t, "", lines(stored), lines([]byte(written)))
 
 	verdict := strings.Split(path.Base(file), ".")[1]
 	out, _ := seedbed(t, ".", map[string]int{"holds": 0, "violated": 1}[verdict], "check", file, "--format", "json")

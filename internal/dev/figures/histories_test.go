@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
-	"seedbed.example/sim/history"
 )
 
 func TestEachWorkloadHasItsVerdictInBothFormatsAndForPorcupine(t *testing.T) {
@@ -19,7 +19,7 @@ func TestEachWorkloadHasItsVerdictInBothFormatsAndForPorcupine(t *testing.T) {
 		if w.isLinearizable(operations) == w.stale {
 			t.Errorf("%s: Porcupine disagrees with the verdict %s", w.name, want)
 		}
-		for name, format := range map[string]history.Format{"h.jsonl": history.JSONLines, "h.edn": history.JepsenEDN} {
+		for name, format := range map[string]historyfile.Format{"h.jsonl": historyfile.JSONLines, "h.edn": historyfile.JepsenEDN} {
 			path := filepath.Join(t.TempDir(), name)
 			if err := w.write(path, operations); err != nil {
 				t.Fatal(err)
@@ -29,7 +29,7 @@ func TestEachWorkloadHasItsVerdictInBothFormatsAndForPorcupine(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer file.Close()
-			r, err := history.Decode(file, format)
+			r, err := historyfile.Decode(file, format)
 			if err != nil {
 				t.Fatalf("%s, %s: %v", w.name, name, err)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"olympos.io/encoding/edn"
 
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -69,11 +70,11 @@ func checkValues(t reporter, a, b string, operations func(p *sim.Process), want 
 	if !reflect.DeepEqual(got, want) {
 		t.Fatalf("got  %q\nwant %q\nfrom\n%s", got, want, file)
 	}
-	format, err := history.Detect(file)
-	if err != nil || format != history.JepsenEDN {
+	format, err := historyfile.Detect(file)
+	if err != nil || format != historyfile.JepsenEDN {
 		t.Fatalf("Seedbed takes its own file for %q (%v):\n%s", format, err, file)
 	}
-	if recording, err := history.Decode(bytes.NewReader(file), format); err != nil {
+	if recording, err := historyfile.Decode(bytes.NewReader(file), format); err != nil {
 		t.Fatalf("Seedbed does not read its own file: %v\n%s", err, file)
 	} else if recording.History.Len() != len(want) {
 		t.Fatalf("Seedbed reads %d operations in\n%s", recording.History.Len(), file)

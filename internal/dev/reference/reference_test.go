@@ -11,9 +11,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/dev/compatibility"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/sim/faults"
-	"seedbed.example/sim/history"
 )
 
 func TestMain(m *testing.M) {
@@ -100,7 +100,7 @@ func TestExamplesCanBeRead(t *testing.T) {
 	}
 	text = read(t, directory+"histories.md")
 	lines := regexp.MustCompile(`(?m)^\t\{"seedbed-history".*\n(\t.*\n)+`).FindString(text)
-	if _, err := history.Decode(strings.NewReader(strings.ReplaceAll(lines, "\t", "")), "json"); err != nil {
+	if _, err := historyfile.Decode(strings.NewReader(strings.ReplaceAll(lines, "\t", "")), "json"); err != nil {
 		t.Errorf("the history: %v", err)
 	}
 }

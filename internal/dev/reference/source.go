@@ -75,11 +75,11 @@ func (s *source) variables() (string, error) {
 	return rows.String(), nil
 }
 
-// histories returns the description of the formats in the documentation of package history.
+// histories returns the description of the formats in the documentation of package historyfile.
 func (s *source) histories() (string, error) {
 	var b strings.Builder
 	for _, heading := range []string{"JSON lines", "Jepsen and Porcupine"} {
-		text, err := s.section("sim/history", heading)
+		text, err := s.section("internal/historyfile", heading)
 		if err != nil {
 			return "", err
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -30,7 +31,7 @@ func TestTransactionsAreWrittenAsJepsenReadsThem(t *testing.T) {
 	if err := export.WriteTrace(&text, "run.edn", r); err != nil {
 		t.Fatal(err)
 	}
-	recording, err := history.Decode(&text, history.JepsenEDN)
+	recording, err := historyfile.Decode(&text, historyfile.JepsenEDN)
 	if err != nil {
 		t.Fatal(err)
 	}

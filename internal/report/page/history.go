@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -33,8 +34,8 @@ type Check struct {
 
 	Metadata func(*history.Operation) string // what else is known of an operation; it may be nil
 
-	Faults  []history.RecordedFault // that its file records
-	Initial int                     // how many operations History has before those of the file
+	Faults  []historyfile.RecordedFault // that its file records
+	Initial int                         // how many operations History has before those of the file
 }
 
 // mostOperations is how many operations of a history the page has, besides those that show its violation.

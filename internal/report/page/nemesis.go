@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/sim"
-	"seedbed.example/sim/history"
 )
 
 // A shownFault is an action of Jepsen's nemesis that the page of a history has.
 type shownFault struct {
-	history.RecordedFault
+	historyfile.RecordedFault
 
 	lasts  bool        // until another one ends it
 	end    *shownFault // that one, or nil

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {
@@ -20,11 +20,11 @@ func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {
 {:process :nemesis, :type :info, :f :pause, :time "never"}
 {:process 0, :type :ok, :f :write, :value 1, :time 60}
 `
-	recording, err := history.Decode(strings.NewReader(file), history.JepsenEDN)
+	recording, err := historyfile.Decode(strings.NewReader(file), historyfile.JepsenEDN)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Check{History: recording.History, Faults: recording.Faults(), Notation: func(text string) string { return text }}
+	c := &Check{History: recording.History, Faults: recording.Faults, Notation: func(text string) string { return text }}
 	p := &run{indexes: make(map[string]int64)}
 	shown := c.shownOperations()
 	c.addOperations(p, shown, c.shownFaults(shown))

@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 func TestEmptyAndPartialReadsAreNoEvidence(t *testing.T) {
@@ -44,7 +44,7 @@ func TestEmptyAndPartialReadsAreNoEvidence(t *testing.T) {
 				fmt.Fprintf(&file, "{:process 0, :type :invoke, :f :%s, :value %s}\n", f, argument)
 				fmt.Fprintf(&file, "{:process 0, :type :ok, :f :%s, :value %s}\n", f, value)
 			}
-			r, err := history.DecodeAs(strings.NewReader(file.String()), history.JepsenEDN, test.model)
+			r, err := historyfile.DecodeAs(strings.NewReader(file.String()), historyfile.JepsenEDN, test.model)
 			if err != nil {
 				t.Fatal(err)
 			}

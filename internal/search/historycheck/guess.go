@@ -9,12 +9,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/shell"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/sim/history"
 )
 
 // adviseInitial returns a sentence with the flags --initial under which a violated history holds, or "" if it finds none.
 // Without them, a value that was there from the beginning looks like one that is read too early, or that nobody has written.
-func (q *Question) adviseInitial(ctx context.Context, r *history.Recording, within limit) string {
+func (q *Question) adviseInitial(ctx context.Context, r *historyfile.Recording, within limit) string {
 	setter, ok := q.setter()
 	if !ok || q.hasInitial {
 		return ""

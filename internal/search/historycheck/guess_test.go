@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 func TestViolationNamesTheInitialValuesThatRemoveIt(t *testing.T) {
@@ -31,7 +31,7 @@ func TestViolationNamesTheInitialValuesThatRemoveIt(t *testing.T) {
 			fmt.Fprintf(&file, "{:type :invoke, :f :%s, :value %s, :process 0}\n", parts[0], parts[1])
 			fmt.Fprintf(&file, "{:type :ok, :f :%s, :value %s, :process 0}\n", parts[0], parts[2])
 		}
-		r, err := history.Decode(strings.NewReader(file.String()), history.JepsenEDN)
+		r, err := historyfile.Decode(strings.NewReader(file.String()), historyfile.JepsenEDN)
 		if err != nil {
 			t.Fatal(err)
 		}

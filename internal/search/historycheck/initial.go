@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/sim/history"
 )
 
@@ -50,7 +51,7 @@ func (q *Question) setter() (f history.Function, ok bool) {
 	return f, ok
 }
 
-func parseInitial(flags []string, q *Question, r *history.Recording) (v initialValues, err error) {
+func parseInitial(flags []string, q *Question, r *historyfile.Recording) (v initialValues, err error) {
 	if len(flags) == 0 {
 		return v, nil
 	}
@@ -111,7 +112,7 @@ func addsElement(f history.Function) bool {
 }
 
 // valuesOf returns the values that the setter f gets for the text of a flag, as the history spells them.
-func valuesOf(text string, f history.Function, r *history.Recording) ([]string, error) {
+func valuesOf(text string, f history.Function, r *historyfile.Recording) ([]string, error) {
 	l, err := r.ParseLiteral(text)
 	hasSeparator := func(element string) bool { return strings.ContainsAny(element, " []") }
 	switch {
@@ -125,7 +126,7 @@ func valuesOf(text string, f history.Function, r *history.Recording) ([]string, 
 		return []string{l.Text}, nil
 	case ofJepsen(r) && !addsElement(f) && (l.Elements != nil || strings.HasPrefix(l.Text, "{")):
 		return nil, errors.New("want a number, a string, a keyword or nil")
-	case r.Format == history.JSONLines && (l.Elements != nil || f == history.Txn):
+	case r.Format == historyfile.JSONLines && (l.Elements != nil || f == history.Txn):
 		return []string{text}, nil // in the file, it is a string or a part of one
 	default:
 		return []string{l.Text}, nil
@@ -133,7 +134,7 @@ func valuesOf(text string, f history.Function, r *history.Recording) ([]string, 
 }
 
 // objectNamed returns the name that the history has for a key.
-func objectNamed(key string, objects []object, r *history.Recording) (name string, found bool) {
+func objectNamed(key string, objects []object, r *historyfile.Recording) (name string, found bool) {
 	names := []string{key}
 	if l, err := r.ParseLiteral(key); err == nil && !l.Nil {
 		names = append(names, l.Text)

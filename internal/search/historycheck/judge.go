@@ -12,6 +12,7 @@ import (
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/sim/history"
 )
 
@@ -39,10 +40,10 @@ func (j Judgement) Reason() string {
 // Recording judges the history of a file. If its times and its lines are in different orders, it
 // judges both, and returns an error if they disagree. All checks together have the budget, unless that is 0.
 // A verdict that depends on what the reader has left out becomes unknown.
-func Recording(ctx context.Context, r *history.Recording, q *Question, budget time.Duration) (Judgement, error) {
+func Recording(ctx context.Context, r *historyfile.Recording, q *Question, budget time.Duration) (Judgement, error) {
 	within := limit{time.Now(), budget}
 	j, err := inBothOrders(ctx, r, q, within)
-	doubts := r.Doubts()
+	doubts := r.Doubts
 	doubt := map[checkers.Verdict]string{checkers.Holds: doubts.Holds, checkers.Violated: doubts.Violated}[j.Verdict]
 	if err == nil && doubt != "" {
 		j = Judgement{Verdict: checkers.Unknown, Keys: j.Keys, Level: j.Level,
@@ -63,7 +64,7 @@ func Recording(ctx context.Context, r *history.Recording, q *Question, budget ti
 	return j, err
 }
 
-func inBothOrders(ctx context.Context, r *history.Recording, q *Question, limit limit) (Judgement, error) {
+func inBothOrders(ctx context.Context, r *historyfile.Recording, q *Question, limit limit) (Judgement, error) {
 	j, err := q.judge(ctx, r.History, limit)
 	if err != nil {
 		return j, err

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 // ofJepsen reports whether the values of a recording are spelled as in EDN. Their strings then include the quotes, so
 // that "1" differs from 1.
-func ofJepsen(r *history.Recording) bool {
-	return r.Format != history.JSONLines && r.Format != history.PorcupineKV
+func ofJepsen(r *historyfile.Recording) bool {
+	return r.Format != historyfile.JSONLines && r.Format != historyfile.PorcupineKV
 }
 
 // inFileNotation rewrites the message of a checker about a history of Jepsen. A checker quotes each value, which gives a
@@ -36,7 +36,7 @@ func sameString(a, b string) bool {
 }
 
 // Notation returns a function that spells the values in a text about a recording as its file does.
-func Notation(r *history.Recording) func(string) string {
+func Notation(r *historyfile.Recording) func(string) string {
 	if ofJepsen(r) {
 		return inFileNotation
 	}

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -78,9 +79,9 @@ type Question struct {
 }
 
 // Ask returns the question that the settings pose about a recording. It is an error if a setting does not apply.
-func Ask(r *history.Recording, s Settings) (*Question, error) {
+func Ask(r *historyfile.Recording, s Settings) (*Question, error) {
 	id := s.Model
-	if r.Format != history.JSONLines && !s.Linearizable && !onlyPlainReads(r.History) {
+	if r.Format != historyfile.JSONLines && !s.Linearizable && !onlyPlainReads(r.History) {
 		id = cmp.Or(inJepsen[id], id)
 	}
 	if s.Linearizable && id == r.Model && (id == "g-counter" || id == "pn-counter") {
@@ -101,7 +102,7 @@ func Ask(r *history.Recording, s Settings) (*Question, error) {
 				return nil, err
 			}
 		}
-		q.balances = q.Name == "bank" && r.Format != history.JSONLines && s.Linearizable
+		q.balances = q.Name == "bank" && r.Format != historyfile.JSONLines && s.Linearizable
 	}
 	if err := q.apply(s); err != nil {
 		return nil, err

@@ -11,7 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 // A situation is a small history with the verdicts of Seedbed and of the project whose check it is. The file
@@ -95,7 +95,7 @@ func (s *situation) judge(t *testing.T) (Judgement, error) {
 			t.Fatalf("unknown flag %s", flag)
 		}
 	}
-	r, err := history.DecodeAs(strings.NewReader(s.edn), history.JepsenEDN, settings.Model)
+	r, err := historyfile.DecodeAs(strings.NewReader(s.edn), historyfile.JepsenEDN, settings.Model)
 	if err != nil {
 		return Judgement{}, err
 	}

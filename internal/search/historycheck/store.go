@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"seedbed.example/sim/history"
+	"seedbed.example/internal/historyfile"
 )
 
 // looksLike has, for Maelstrom's workloads that promise less than Jepsen's, the models that their operations suggest.
@@ -16,7 +16,7 @@ var looksLike = map[string][]string{
 
 // ModelOf returns the model for the recording in a file if the user names none, or "". Maelstrom writes a history to
 // store/WORKLOAD/TIME, and often only that path tells its workload from one of Jepsen.
-func ModelOf(r *history.Recording, path string) string {
+func ModelOf(r *historyfile.Recording, path string) string {
 	// Stores have links named latest, and the working directory may be inside the store.
 	path, err := filepath.Abs(path)
 	if err == nil {
