@@ -16,7 +16,7 @@ import (
 // import those of its own layer and below. A directory stands for all packages in it.
 var layers = [][]string{
 	{"sim/choice", "internal/base"},
-	{"network", "clock", "storage", "sim/history", "internal/simnet", "internal/simdisk", "internal/tcp", "internal/checklog", "internal/historyfile"},
+	{"network", "clock", "storage", "sim/history", "internal/simnet", "internal/simdisk", "internal/tcp", "internal/checklog", "internal/choicelog", "internal/historyfile"},
 	{"internal/guest"},
 	{"sim"},
 	{"sim/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models"},

@@ -44,7 +44,7 @@ func TestHistories(t *testing.T) {
 			case "durable":
 				add(Durable(h))
 			case "sessions":
-				add(Sessions(h, Guarantees()...))
+				add(Sessions(h, allGuarantees...))
 			case "siblings":
 				since := time.Duration(0)
 				if d.HasArg("since") {

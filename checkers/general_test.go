@@ -188,7 +188,7 @@ func TestCheckersOfStoresIgnoreOtherOperations(t *testing.T) {
 	h.Return(h.Invoke(1, 0, "take a snapshot"), 0, history.OK, 7)
 	h.Return(h.Invoke(1, 0, history.Input{F: history.Read}), 0, history.OK, history.Output{})
 	for name, found := range map[string][]Violation{
-		"durability": Durable(h), "sessions": Sessions(h, Guarantees()...), "staleness": MeasureStaleness(h).FurtherThan(0),
+		"durability": Durable(h), "sessions": Sessions(h, allGuarantees...), "staleness": MeasureStaleness(h).FurtherThan(0),
 	} {
 		if len(found) != 1 || found[0].Checker != name {
 			t.Errorf("%s: %v", name, found)

@@ -23,11 +23,6 @@ const (
 	WritesFollowReads Guarantee = "writes follow reads" // after reading a write, a client reads nothing older than the writer's earlier reads
 )
 
-// Guarantees returns all guarantees.
-func Guarantees() []Guarantee {
-	return []Guarantee{ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads}
-}
-
 // Sessions finds reads that violate one of the guarantees. Each client is a
 // session. There is at most one violation for each read and guarantee; its kind
 // is the guarantee.

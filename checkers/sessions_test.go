@@ -79,7 +79,7 @@ func TestSessionsMatchDefinitions(t *testing.T) {
 func TestSessionCounterexamplesAreSufficient(t *testing.T) {
 	count := 0
 	rapid.Check(t, func(t *rapid.T) {
-		for _, v := range Sessions(drawRegisters(t, 30, hearsay), Guarantees()...) {
+		for _, v := range Sessions(drawRegisters(t, 30, hearsay), allGuarantees...) {
 			count++
 			n := newNaive(v.Counterexample.Operations)
 			last := slices.IndexFunc(n.all, func(op history.Operation) bool { return op.Invoked == v.Counterexample.Unexplained.Invoked })
@@ -95,7 +95,7 @@ func TestSessionCounterexamplesAreSufficient(t *testing.T) {
 
 func TestOnlyTheGivenGuaranteesAreChecked(t *testing.T) {
 	h := script(t, "1 write x a\n1 ok\n1 read x\n1 ok nothing")
-	for _, g := range Guarantees() {
+	for _, g := range allGuarantees {
 		if found := Sessions(h, g); (len(found) > 0) != (g == ReadYourWrites) {
 			t.Errorf("%s: %v", g, found)
 		}
@@ -103,7 +103,9 @@ func TestOnlyTheGivenGuaranteesAreChecked(t *testing.T) {
 	if found := Sessions(h); found != nil {
 		t.Errorf("no guarantee was given, and these are violated: %v", found)
 	}
-	if len(Sessions(h, Guarantees()...)) != 1 {
+	if len(Sessions(h, allGuarantees...)) != 1 {
 		t.Error("want one violation of all guarantees")
 	}
 }
+
+var allGuarantees = []Guarantee{ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads}

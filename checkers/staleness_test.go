@@ -91,7 +91,7 @@ func TestLinearizableHistoryHasNoStaleReads(t *testing.T) {
 			if s := MeasureStaleness(h); len(s.Stale) > 0 {
 				t.Fatalf("%v\n%s", s, show(h))
 			}
-			if found := Sessions(h, Guarantees()...); len(found) > 0 {
+			if found := Sessions(h, allGuarantees...); len(found) > 0 {
 				t.Fatalf("%v\n%s", found, show(h))
 			}
 		}

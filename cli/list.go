@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/checklog"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/protocols/mistake"
@@ -67,10 +67,10 @@ func (a *app) sections() []section {
 			details:  a.printFaultKinds,
 		},
 		{
-			id: "checkers", title: "Checkers", use: "what detects violations", objects: checkers.All(),
-			overview: func() { a.printNames(each(checkers.All(), func(c checkers.Checker) string { return c.ID })) },
+			id: "checkers", title: "Checkers", use: "what detects violations", objects: checklog.Checkers(),
+			overview: func() { a.printNames(each(checklog.Checkers(), func(c checklog.Checker) string { return c.ID })) },
 			details: func() {
-				a.printRows(each(checkers.All(), func(c checkers.Checker) row { return row{c.ID, c.Summary} }))
+				a.printRows(each(checklog.Checkers(), func(c checklog.Checker) row { return row{c.ID, c.Summary} }))
 			},
 		},
 		{

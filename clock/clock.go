@@ -104,11 +104,3 @@ func (c *Clock) Freeze(now time.Duration) {
 // Thaw ends [Clock.Freeze]. The wall clock then shows the time that it would
 // show if it had not stopped.
 func (c *Clock) Thaw(now time.Duration) { c.frozen = false }
-
-// Correct sets the wall clock to the true time and the drift to 0, as a time
-// service does. The monotonic clock does not jump.
-func (c *Clock) Correct(now time.Duration) {
-	c.elapsed, c.since, c.drift = c.Monotonic(now), now, 0
-	c.frozen = false
-	c.offset = now - c.elapsed
-}

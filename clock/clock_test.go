@@ -19,7 +19,7 @@ const century = 100 * 365 * 24 * time.Hour
 func disturb(t *rapid.T, c *clock.Clock) (now time.Duration) {
 	for range rapid.IntRange(0, 5).Draw(t, "changes") {
 		now += time.Duration(rapid.Int64Range(0, int64(century/10)).Draw(t, "passes"))
-		switch rapid.IntRange(0, 4).Draw(t, "change") {
+		switch rapid.IntRange(0, 3).Draw(t, "change") {
 		case 0:
 			drift(t, c, now)
 		case 1:
@@ -28,8 +28,6 @@ func disturb(t *rapid.T, c *clock.Clock) (now time.Duration) {
 			c.Freeze(now)
 		case 3:
 			c.Thaw(now)
-		case 4:
-			c.Correct(now)
 		}
 	}
 	return now
@@ -201,25 +199,6 @@ func TestFreezeStopsTheWallClockUntilThaw(t *testing.T) {
 	})
 }
 
-func TestCorrectSetsTheTrueTime(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		var c clock.Clock
-		now := disturb(t, &c)
-		monotonic := c.Monotonic(now)
-		c.Correct(now)
-		if got := c.Monotonic(now); got != monotonic {
-			t.Fatalf("Correct moved the monotonic clock from %v to %v", monotonic, got)
-		}
-		later := passes(t)
-		if got := c.Monotonic(now + later); got != monotonic+later {
-			t.Fatalf("%v later, the monotonic clock shows %v, and before %v", later, got, monotonic)
-		}
-		if got, want := c.Wall(now+later), clock.Epoch.Add(now+later); !got.Equal(want) {
-			t.Fatalf("the wall clock shows %v, want %v", got, want)
-		}
-	})
-}
-
 // A clock that runs fast, jumps back and freezes.
 func Example() {
 	var c clock.Clock
@@ -233,12 +212,9 @@ func Example() {
 	fmt.Println("a minute later, frozen:", c.Wall(2*time.Minute).Format(time.TimeOnly))
 	c.Thaw(2 * time.Minute)
 	fmt.Println("thawed:", c.Wall(2*time.Minute).Format(time.TimeOnly))
-	c.Correct(2 * time.Minute)
-	fmt.Println("corrected:", c.Wall(2*time.Minute).Format(time.TimeOnly))
 	// Output:
 	// after a minute of true time: 1m3s
 	// wall: 00:00:53
 	// a minute later, frozen: 00:00:53
 	// thawed: 00:01:56
-	// corrected: 00:02:00
 }

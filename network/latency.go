@@ -91,7 +91,7 @@ func times(d time.Duration, factor int64) time.Duration {
 // go-cmp use it to compare latencies.
 func (l Latency) Equal(other Latency) bool { return l == other }
 
-// String returns the latency in the format of [ParseLatency].
+// String returns the latency as text.
 func (l Latency) String() string {
 	switch l.shape {
 	case uniform:
@@ -110,16 +110,16 @@ func (l Latency) MarshalText() ([]byte, error) { return []byte(l.String()), nil 
 
 // UnmarshalText implements [encoding.TextUnmarshaler].
 func (l *Latency) UnmarshalText(text []byte) error {
-	parsed, err := ParseLatency(string(text))
+	parsed, err := parseLatency(string(text))
 	if err == nil {
 		*l = parsed
 	}
 	return err
 }
 
-// ParseLatency parses a latency such as "constant 1ms"; see [Latency] for all
+// parseLatency parses a latency such as "constant 1ms"; see [Latency] for all
 // formats.
-func ParseLatency(text string) (Latency, error) {
+func parseLatency(text string) (Latency, error) {
 	name, rest, _ := strings.Cut(text, " ")
 	var first, second, separator string
 	switch name {

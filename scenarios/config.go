@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -12,20 +13,20 @@ import (
 // A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.
 type Config struct {
 	Seed       uint64
-	Parameters map[string]string // by name; the others have their defaults
-	Mistake    string            // ID of the injected bug, "" for none
-	Plan       faults.Plan       // nil: drawn from the seed by the profile that the parameter "faults" names
-	LimitPlan  bool              // leave out from Plan what the [Setup] excludes, and what exceeds its limits
-	Choices    choice.Mode       // how choices are made; by default by the seed
-	Overrides  []choice.Override // answers to single choices, which replace those of Choices
-	Source     choice.Source     // replaces Choices for one run; no repro file can name it
-	Record     bool              // record a trace
-	Calls      bool              // record the system calls of machines too
-	Cover      bool              // collect the abstract states of nodes that publish one
-	Decisions  *choice.Recorder  // records every choice of the run, if not nil
-	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
-	EventLimit uint64            // 0: the engine's default
-	Monitor    *sim.Monitor      // observes the run, if not nil
+	Parameters map[string]string   // by name; the others have their defaults
+	Mistake    string              // ID of the injected bug, "" for none
+	Plan       faults.Plan         // nil: drawn from the seed by the profile that the parameter "faults" names
+	LimitPlan  bool                // leave out from Plan what the [Setup] excludes, and what exceeds its limits
+	Choices    choice.Mode         // how choices are made; by default by the seed
+	Overrides  []choice.Override   // answers to single choices, which replace those of Choices
+	Source     choice.Source       // replaces Choices for one run; no repro file can name it
+	Record     bool                // record a trace
+	Calls      bool                // record the system calls of machines too
+	Cover      bool                // collect the abstract states of nodes that publish one
+	Decisions  *choicelog.Recorder // records every choice of the run, if not nil
+	Guard      bool                // check all messages after each handler, and not a sample: [sim.Options.Guard]
+	EventLimit uint64              // 0: the engine's default
+	Monitor    *sim.Monitor        // observes the run, if not nil
 
 	// Sweep, if it is not 0, fills [Result.Places], with plans for up to this number of passes of each code location.
 	// It changes no run of nodes or machines. A program may make its system calls in another order, which is as possible.
@@ -46,7 +47,7 @@ type Config struct {
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if
 // there are any.
-func (c *Config) source() (source choice.Source, overridden *choice.Overridden, open *openMode) {
+func (c *Config) source() (source choice.Source, overridden *choicelog.Overridden, open *openMode) {
 	switch {
 	case c.Source != nil:
 		source = c.Source
@@ -57,7 +58,7 @@ func (c *Config) source() (source choice.Source, overridden *choice.Overridden, 
 		source = c.Choices.Source(c.Seed)
 	}
 	if len(c.Overrides) > 0 {
-		overridden = choice.WithOverrides(source, c.Overrides)
+		overridden = choicelog.WithOverrides(source, c.Overrides)
 		source = overridden
 	}
 	if c.Decisions != nil {
@@ -89,5 +90,5 @@ func (c *Config) defaultProfile() string {
 	return "swarm"
 }
 
-// DelayAll is the fault with which a [choice.PCT] chooses the delay of each message.
+// DelayAll is the fault with which probabilistic concurrency testing chooses the delay of each message.
 var DelayAll = faults.Entry{Fault: faults.Delay{Rate: choice.Always, By: faults.Duration(time.Second)}}

@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -112,11 +113,11 @@ func TestKindsInAnEnvelopeChangeNoKeyAndNoHash(t *testing.T) {
 	sealed := func(kind string, number int) sim.Message { return Packet{kind, number} }
 	differs := false
 	for seed := range uint64(60) {
-		config := scenarios.Config{Seed: seed, Decisions: new(choice.Recorder)}
+		config := scenarios.Config{Seed: seed, Decisions: new(choicelog.Recorder)}
 		timed := scenarios.Setup{Without: []string{"react"}}
 		want, _ := runGossip(t, config, timed, sealed)
 		wantKeys := config.Decisions.Decisions()
-		config.Decisions = new(choice.Recorder)
+		config.Decisions = new(choicelog.Recorder)
 		got, _ := runGossip(t, config, timed, inPacket)
 		if got.Hash != want.Hash || !reflect.DeepEqual(config.Decisions.Decisions(), wantKeys) {
 			t.Fatalf("seed %d has another run with %v", seed, got.Plan)

@@ -6,6 +6,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -41,8 +42,8 @@ type Result struct {
 
 	driven     bool // see [friendResult.Driven]
 	injector   *faults.Injector
-	overridden *choice.Overridden // nil without overrides
-	reasonKind reason.Kind        // of Reason
+	overridden *choicelog.Overridden // nil without overrides
+	reasonKind reason.Kind           // of Reason
 	evidence   evidence.Evidence
 	span       time.Duration // of the fault phase
 	overtime   overtime

@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/models"
 	"seedbed.example/network"
@@ -121,7 +122,7 @@ func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
 	r.model, _ = models.Find(s.Model)
 	r.source, r.overridden, r.open = config.source()
 	if r.overridden == nil {
-		r.overridden, _ = config.Source.(*choice.Overridden)
+		r.overridden, _ = config.Source.(*choicelog.Overridden)
 	}
 	r.world = NewWorld(sim.Options{
 		Choices: r.source, Record: config.Record, Calls: config.Calls, Cover: config.Cover, Guard: config.Guard,
@@ -322,7 +323,7 @@ type run struct {
 
 	steps *steplist.List // see [Config.Steps]
 
-	overridden     *choice.Overridden     // the part of source that has the overrides; nil if there is none
+	overridden     *choicelog.Overridden  // the part of source that has the overrides; nil if there is none
 	possibleFaults []string               // the kinds that the profile might have drawn
 	allowedFaults  []string               // see mayHave; nil until it is called
 	places         func() [][]faults.Plan // see sweep

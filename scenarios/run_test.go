@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -144,7 +145,7 @@ func TestFaultsAffectNodesAndProcesses(t *testing.T) {
 
 func TestConfigSourceAnswersChoices(t *testing.T) {
 	var answers []uint64
-	recorder := choice.Record(choice.Seed(7))
+	recorder := new(choicelog.Recorder).SetBase(choice.Seed(7))
 	run(t, scenarios.Config{Seed: 1, Source: recorder}, func(w *sim.World, _ *scenarios.Setup) {
 		w.Go("client", func(p *sim.Process) {
 			for range 3 {

@@ -26,11 +26,7 @@ func (e *echo) Receive(from NodeID, m Message) { e.env.Send(from, m) }
 // latency.
 func BenchmarkDeliver(b *testing.B) {
 	w := NewWorld(Options{Choices: choice.Seed(1), EventLimit: 1 << 62})
-	latency, err := network.ParseLatency("uniform 1ms..5ms")
-	if err != nil {
-		b.Fatal(err)
-	}
-	w.Network().SetLatency(latency)
+	w.Network().SetLatency(network.Uniform(time.Millisecond, 5*time.Millisecond))
 	a := w.AddNode("a", func() Node { return &echo{} })
 	c := w.AddNode("b", func() Node { return &echo{} })
 	w.RunFor(0)

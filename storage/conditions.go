@@ -65,9 +65,3 @@ func (c *Conditions) Slowest() time.Duration {
 	read, write, sync := c.ReadLatency, c.WriteLatency, c.SyncLatency
 	return max(read.Min+read.Extra, write.Min+write.Extra, sync.Min+sync.Extra)
 }
-
-// SlowBy adds a random time of up to extra to each write and sync.
-func (c *Conditions) SlowBy(extra time.Duration) {
-	c.WriteLatency.Extra += extra
-	c.SyncLatency.Extra += extra
-}

@@ -47,8 +47,6 @@ type File interface {
 // Errors returned by disks and files.
 var (
 	ErrNotExist = errors.New("file does not exist")
-	ErrExist    = errors.New("file already exists")
-	ErrNotEmpty = errors.New("directory is not empty")
 	ErrFull     = errors.New("no space left on disk")
 	ErrIO       = errors.New("input/output error")
 	ErrCrashed  = errors.New("the machine crashed after the file was opened")

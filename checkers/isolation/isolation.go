@@ -147,7 +147,8 @@ func (r *Result) add(d *database) {
 func (r *Result) Verdict(l Level) checkers.Verdict { return r.verdicts[l] }
 
 // Strongest returns the levels that hold, except those that others of them imply. It chooses from
-// [Levels] if [Options.Want] was one of them, also from RepeatableRead, ReadAtomic, CausalCerone and Causal if it
+// the levels up to StrictSerializable if [Options.Want] was one of them,
+// also from RepeatableRead, ReadAtomic, CausalCerone and Causal if it
 // was one of these, and otherwise from [AllLevels].
 func (r *Result) Strongest() []Level {
 	var all []Level

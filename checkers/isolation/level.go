@@ -1,7 +1,5 @@
 package isolation
 
-import "slices"
-
 // A Level is an isolation level of transactions. A level holds if the answers of all transactions
 // are possible in a database that has it.
 type Level uint8
@@ -123,11 +121,7 @@ var levels = [...]struct {
 		"the same, and each between its call and its return"},
 }
 
-// Levels returns the main levels, from [ReadUncommitted] to [StrictSerializable]. Each is at the index of its value,
-// and after those that it implies.
-func Levels() []Level { return slices.Clone(mainLevels) }
-
-// AllLevels returns these and all others, each after those that it implies.
+// AllLevels returns all levels, each after those that it implies.
 func AllLevels() []Level {
 	return []Level{
 		ReadUncommitted, ReadCommitted,

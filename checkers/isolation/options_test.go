@@ -12,9 +12,9 @@ import (
 )
 
 func TestLevels(t *testing.T) {
-	for i, l := range Levels() {
-		if l != Level(i) || len(Levels()) != int(StrictSerializable)+1 {
-			t.Errorf("%v is at index %d of %d, want the main levels in the order of their values", l, i, len(Levels()))
+	for i, l := range mainLevels {
+		if l != Level(i) || len(mainLevels) != int(StrictSerializable)+1 {
+			t.Errorf("%v is at index %d of %d, want the main levels in the order of their values", l, i, len(mainLevels))
 		}
 	}
 	all := AllLevels()
@@ -34,8 +34,8 @@ func TestLevels(t *testing.T) {
 			t.Errorf("Find(%q) = %v, %v, want %v", name, got, ok, want)
 		}
 	}
-	if got := slices.DeleteFunc(all, func(l Level) bool { return !l.isMain() }); !slices.Equal(got, Levels()) {
-		t.Errorf("the main levels are in the order %v among all, want %v", got, Levels())
+	if got := slices.DeleteFunc(all, func(l Level) bool { return !l.isMain() }); !slices.Equal(got, mainLevels) {
+		t.Errorf("the main levels are in the order %v among all, want %v", got, mainLevels)
 	}
 }
 

@@ -24,7 +24,7 @@ import (
 
 // A Property is one of the types of this package that [Check] takes. Its fields are its settings.
 type Property interface {
-	// Checker returns the name of the property, as in [checkers.All].
+	// Checker returns the name of the property, as "seedbed list checkers" has it.
 	Checker() string
 
 	functions() []history.Function

@@ -1,6 +1,7 @@
 //seedbed:allow the lock only lets the check of a test use several goroutines, after the run
 
-// Package checklog notes which checks have read the history of a run, so that the run can be asked for their evidence.
+// Package checklog lists the checkers, and notes which of them have read the history of a run, so that the run can be
+// asked for their evidence.
 package checklog
 
 import (

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -604,7 +605,7 @@ func fuzz(f *testing.F, format Format) {
 	f.Fuzz(func(t *testing.T, text string) {
 		recording, err := Decode(strings.NewReader(text), format)
 		piecewise, other := Decode(iotest.OneByteReader(strings.NewReader(text)), format)
-		if fmt.Sprint(err) != fmt.Sprint(other) || err == nil && recording.History.Hash() != piecewise.History.Hash() {
+		if fmt.Sprint(err) != fmt.Sprint(other) || err == nil && !reflect.DeepEqual(recording.History.Operations(), piecewise.History.Operations()) {
 			t.Fatalf("got %v, %v at once, but %v, %v byte by byte", recording, err, piecewise, other)
 		}
 		if err != nil {

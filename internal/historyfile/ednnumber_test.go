@@ -1,6 +1,7 @@
 package historyfile
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -52,7 +53,7 @@ func TestTheTypeOfANumberDoesNotMatterInAHistory(t *testing.T) {
 		}
 		plain := strings.NewReplacer(".00M", "", "M", "", "N", "").Replace(text)
 		want, err := Decode(strings.NewReader(plain), JepsenEDN)
-		if err != nil || got.History.Hash() != want.History.Hash() {
+		if err != nil || !reflect.DeepEqual(got.History.Operations(), want.History.Operations()) {
 			t.Errorf("%s: got %v, want %v, %v", name, got.History.Operations(), want, err)
 		}
 	}

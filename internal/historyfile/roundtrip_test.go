@@ -84,9 +84,6 @@ func TestDecodeReadsAnyHistory(t *testing.T) {
 		if diff := cmp.Diff(h.Operations(), recording.History.Operations()); diff != "" || recording.Model != model {
 			t.Fatalf("model %q, want %q; operations (-written +read):\n%s", recording.Model, model, diff)
 		}
-		if recording.History.Hash() != h.Hash() {
-			t.Fatal("the hash changed")
-		}
 	})
 }
 

@@ -1,10 +1,17 @@
 package simdisk
 
 import (
+	"errors"
 	"maps"
 	"slices"
 
 	"seedbed.example/storage"
+)
+
+// Errors that only a tree of directories has.
+var (
+	ErrExist    = errors.New("file already exists")
+	ErrNotEmpty = errors.New("directory is not empty")
 )
 
 // Root returns the root directory. The files of [storage.Disk] are in it.
@@ -58,7 +65,7 @@ func (n *Inode) Link(name string, node *Inode) error {
 	case n.links == 0:
 		err = storage.ErrNotExist
 	case n.entries[name] != nil:
-		err = storage.ErrExist
+		err = ErrExist
 	case d.fails(s, "metadata"):
 		err = storage.ErrIO
 	case !d.fits(node):
@@ -82,7 +89,7 @@ func (n *Inode) Remove(name string) error {
 	case node == nil:
 		err = storage.ErrNotExist
 	case len(node.entries) > 0:
-		err = storage.ErrNotEmpty
+		err = ErrNotEmpty
 	case d.fails(n.subject(), "metadata"):
 		err = storage.ErrIO
 	default:
@@ -107,7 +114,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 	case node == nil || directory.links == 0:
 		err = storage.ErrNotExist
 	case replaced != nil && len(replaced.entries) > 0:
-		err = storage.ErrNotEmpty
+		err = ErrNotEmpty
 	case d.fails(n.subject(), "metadata"):
 		err = storage.ErrIO
 	default:

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -280,7 +281,7 @@ func TestAFailedSyncDirMakesNoNameDurable(t *testing.T) {
 
 func TestATornWriteWithZeroKeepsAllSectors(t *testing.T) {
 	tear := choice.Override{Key: choice.Key{Domain: "disk crash", Subject: "node 1 file"}, Value: uint64(choice.Always)}
-	d := newDisk(choice.WithOverrides(choice.Zero{}, []choice.Override{tear}), storage.Conditions{Tear: choice.Percent})
+	d := newDisk(choicelog.WithOverrides(choice.Zero{}, []choice.Override{tear}), storage.Conditions{Tear: choice.Percent})
 	var torn int
 	d.Observe(func(op, file string, bytes int, err error) {
 		if op == "tear" {

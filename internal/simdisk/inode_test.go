@@ -206,11 +206,11 @@ func TestDirectoriesRefuseWhatCannotBe(t *testing.T) {
 	check(t, root.Link("removed", removed))
 	check(t, root.Remove("removed"))
 	for what, c := range map[string]struct{ got, want error }{
-		"a name that exists":            {root.Link("file", n), storage.ErrExist},
+		"a name that exists":            {root.Link("file", n), simdisk.ErrExist},
 		"a file in a removed directory": {removed.Link("file", n), storage.ErrNotExist},
 		"moving into it":                {root.Rename("file", removed, "file"), storage.ErrNotExist},
-		"removing a full directory":     {root.Remove("directory"), storage.ErrNotEmpty},
-		"replacing it":                  {root.Rename("file", root, "directory"), storage.ErrNotEmpty},
+		"removing a full directory":     {root.Remove("directory"), simdisk.ErrNotEmpty},
+		"replacing it":                  {root.Rename("file", root, "directory"), simdisk.ErrNotEmpty},
 		"moving what does not exist":    {root.Rename("missing", directory, "file"), storage.ErrNotExist},
 	} {
 		if !errors.Is(c.got, c.want) {

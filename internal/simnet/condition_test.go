@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
@@ -275,7 +276,7 @@ func TestDelaysNeverOverflow(t *testing.T) {
 }
 
 func TestKeysOfChoicesNeverChange(t *testing.T) {
-	recorder := choice.Record(choice.Zero{})
+	recorder := new(choicelog.Recorder).SetBase(choice.Zero{})
 	n, kind := newNetwork(recorder)
 	n.Impose(network.Condition{Loss: 1, Reorder: 1, Delay: 1, DelayBy: 1, Duplicate: 1, Corrupt: 1})
 	n.Send(0, 1, 2, kind, 1)

@@ -314,7 +314,7 @@ func TestParseLatencyReadsWhatStringReturns(t *testing.T) {
 			network.Constant(a), network.Uniform(a, a+b), network.Exponential(a, b),
 			network.LogNormal(a, rapid.IntRange(0, 200).Draw(t, "sigma")),
 		}).Draw(t, "latency")
-		if got, err := network.ParseLatency(l.String()); err != nil || got != l {
+		if got, err := parseLatency(l.String()); err != nil || got != l {
 			t.Fatalf("%v was parsed as %v, %v", l, got, err)
 		}
 	})
@@ -327,7 +327,7 @@ func TestLatenciesMayHaveSpacesBeforeUnits(t *testing.T) {
 		"exponential 1 ms + 1 s": network.Exponential(time.Millisecond, time.Second),
 		"lognormal 1 ms 50%":     network.LogNormal(time.Millisecond, 50),
 	} {
-		if got, err := network.ParseLatency(text); err != nil || got != want {
+		if got, err := parseLatency(text); err != nil || got != want {
 			t.Errorf("%q: got %v and %v, want %v", text, got, err, want)
 		}
 	}
@@ -338,11 +338,11 @@ func FuzzParseLatency(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		latency, err := network.ParseLatency(text)
+		latency, err := parseLatency(text)
 		if err != nil {
 			return
 		}
-		if again, err := network.ParseLatency(latency.String()); err != nil || again != latency {
+		if again, err := parseLatency(latency.String()); err != nil || again != latency {
 			t.Fatalf("%q was parsed as %v, and that as %v, %v", text, latency, again, err)
 		}
 		n, kind := newNetwork(choice.Seed(1))
@@ -402,3 +402,8 @@ func BenchmarkSendFloor(b *testing.B) {
 }
 
 var benchmarkSink time.Duration
+
+func parseLatency(text string) (l network.Latency, err error) {
+	err = l.UnmarshalText([]byte(text))
+	return l, err
+}

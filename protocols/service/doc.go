@@ -8,15 +8,15 @@
 //	users := service.Balance(env, service.TwoChoices, replicas, service.Ejection{}, rules)
 //	users = service.Retry(env, service.Timeout(env, users, 100*time.Millisecond), service.Retries{Tries: 3}, rules)
 //
-// Each policy is a Caller that calls another one, in a file of its own: deadlines, retries, hedged
-// requests, circuit breakers, bulkheads, load balancing and caches.
+// Each policy is a Caller that calls another one, in a file of its own: deadlines, retries,
+// circuit breakers, bulkheads, load balancing and caches.
 //
 // # Sources
 //
 // Bronson et al., "Metastable failures in distributed systems", HotOS 2021: overload that keeps
 // itself alive. Brooker, "Exponential backoff and jitter", AWS 2015, and "Timeouts, retries, and
-// backoff with jitter", Amazon Builders' Library. Dean and Barroso, "The tail at scale", CACM
-// 2013: hedged requests. Mitzenmacher, "The power of two choices in randomized load balancing",
+// backoff with jitter", Amazon Builders' Library.
+// Mitzenmacher, "The power of two choices in randomized load balancing",
 // 2001. Nygard, "Release It!", 2007: circuit breakers and bulkheads. Nichols and Jacobson, "Controlling
 // queue delay", ACM Queue 2012.
 //

@@ -59,25 +59,6 @@ func policy(t *testing.T, f *fake, at []time.Duration, wrap func(env sim.Env, ne
 
 const ms = time.Millisecond
 
-func TestHedgedRequests(t *testing.T) {
-	for _, test := range []struct {
-		answers []answer
-		calls   int
-		want    answer
-	}{
-		{[]answer{{10 * ms, service.OK}}, 1, answer{10 * ms, service.OK}},
-		{[]answer{{500 * ms, service.OK}, {10 * ms, service.OK}}, 2, answer{60 * ms, service.OK}},
-		{[]answer{{500 * ms, service.OK}, {10 * ms, service.Refused}}, 2, answer{500 * ms, service.OK}},
-		{[]answer{{100 * ms, service.Refused}, {100 * ms, service.Refused}}, 2, answer{150 * ms, service.Refused}},
-	} {
-		f := &fake{answers: test.answers}
-		ended := policy(t, f, []time.Duration{0}, func(env sim.Env, next service.Caller) service.Caller { return service.Hedge(env, next, 50*ms) })
-		if len(f.calls) != test.calls || !slices.Equal(ended, []answer{test.want}) {
-			t.Errorf("%v: %d calls, ended %v; want %d calls, %v", test.answers, len(f.calls), ended, test.calls, test.want)
-		}
-	}
-}
-
 // Retries stop at the deadline, after the last try, and when the budget is used up.
 func TestRetries(t *testing.T) {
 	retry := func(o service.Retries) func(sim.Env, service.Caller) service.Caller {

@@ -3,6 +3,7 @@ package builtin_test
 import (
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -234,7 +235,7 @@ func TestRecordingDoesNotChangeRun(t *testing.T) {
 	for _, s := range builtin.All() {
 		for seed := range slow.Or[uint64](3, 10) {
 			plain, recorded := runScenario(t, s, scenarios.Config{Seed: seed}), runScenario(t, s, scenarios.Config{Seed: seed, Record: true})
-			if plain.Hash != recorded.Hash || plain.World.History().Hash() != recorded.World.History().Hash() {
+			if plain.Hash != recorded.Hash || !reflect.DeepEqual(plain.World.History().Operations(), recorded.World.History().Operations()) {
 				t.Errorf("%s, seed %d: hash %v, recorded %v", s.ID, seed, plain.Hash, recorded.Hash)
 			}
 			// Only the messages of a run that is not recorded take the short paths, which must count the same.

@@ -33,6 +33,9 @@ func NewTopic(domain, subject string) Topic {
 // timeouts and IDs. No answer to those is benign: correct code may rely on their being random.
 func (t *Topic) Own() bool { return t.own }
 
+// Hash returns a hash of the domain and the subject.
+func (t *Topic) Hash() uint64 { return t.hash }
+
 // Shrinkable returns the topic of a stream on which [Stream.Shrinkable] was called.
 func (t Topic) Shrinkable() Topic {
 	t.own = false

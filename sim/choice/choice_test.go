@@ -1,7 +1,6 @@
 package choice
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -108,80 +107,10 @@ func TestBetweenReturnsDurationsInRange(t *testing.T) {
 	}
 }
 
-func TestAnOverrideChangesNoOtherAnswer(t *testing.T) {
-	base := Seed(9)
-	over := WithOverrides(base, []Override{{Key{"network loss", "1->2", 3}, 1}, {Key{"network loss", "1->2", 4}, 99}})
-	topic := NewTopic("network loss", "1->2")
-	for i := range uint64(10) {
-		want := base.Choose(&topic, i, 2)
-		if i == 3 || i == 4 {
-			want = 1 // the highest answer possible instead of 99
-		}
-		if got := over.Choose(&topic, i, 2); got != want {
-			t.Errorf("index %d: got %d, want %d", i, got, want)
-		}
-	}
-}
-
-func TestUnusedReturnsUnusedOverrides(t *testing.T) {
-	used, unused := Override{Key{"a", "b", 1}, 1}, Override{Key{"a", "b", 2}, 1}
-	over := WithOverrides(Zero{}, []Override{used, unused})
-	topic := NewTopic("a", "b")
-	for index := range uint64(2) {
-		over.Choose(&topic, index, 2)
-	}
-	if diff := cmp.Diff([]Override{unused}, over.Unused()); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
-	}
-}
-
-func TestRecordedOverridesRepeatAllAnswers(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		recorder := Record(Seed(rapid.Uint64().Draw(t, "seed")))
-		answersOf := func(source Source) []uint64 {
-			var answers []uint64
-			for _, subject := range []string{"a", "b"} {
-				topic := NewTopic("domain", subject)
-				for i := range uint64(20) {
-					answers = append(answers, source.Choose(&topic, i, 3))
-				}
-			}
-			return answers
-		}
-		want := answersOf(recorder)
-		if got := answersOf(WithOverrides(Zero{}, recorder.Overrides())); !slices.Equal(got, want) {
-			t.Fatalf("got %v, want the recorded answers %v", got, want)
-		}
-		if n := len(recorder.Decisions()); n != 40 {
-			t.Fatalf("recorded %d decisions, want 40", n)
-		}
-	})
-}
-
-func TestOverridesAreSortedByKey(t *testing.T) {
-	var want []Override
-	for _, domain := range []string{"a", "b"} {
-		for _, subject := range []string{"a", "b"} {
-			for _, index := range []uint64{0, 1, 1 << 32, 1<<63 - 1, 1 << 63, 1<<64 - 1} {
-				want = append(want, Override{Key{domain, subject, index}, 1})
-			}
-		}
-	}
-	recorder := Record(WithOverrides(Zero{}, want))
-	for i := range want {
-		o := want[(i*7+3)%len(want)]
-		topic := NewTopic(o.Domain, o.Subject)
-		recorder.Choose(&topic, o.Index, 2)
-	}
-	if diff := cmp.Diff(want, recorder.Overrides()); diff != "" {
-		t.Error(diff)
-	}
-}
-
 func TestParseRateReadsWhatStringReturns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		rate := Rate(rapid.IntRange(0, int(Always)).Draw(t, "rate"))
-		if got, err := ParseRate(rate.String()); err != nil || got != rate {
+		if got, err := parseRate(rate.String()); err != nil || got != rate {
 			t.Fatalf("%v was parsed as %v, %v", rate, got, err)
 		}
 	})
@@ -192,14 +121,14 @@ func FuzzParseRate(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		rate, err := ParseRate(text)
+		rate, err := parseRate(text)
 		if err != nil {
 			return
 		}
 		if rate < Never || rate > Always || !strings.ContainsAny(text, "0123456789") {
 			t.Fatalf("%q was parsed as %v", text, rate)
 		}
-		if again, err := ParseRate(rate.String()); err != nil || again != rate {
+		if again, err := parseRate(rate.String()); err != nil || again != rate {
 			t.Fatalf("%q was parsed as %v, and that as %v, %v", text, rate, again, err)
 		}
 	})

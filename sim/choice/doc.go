@@ -6,8 +6,8 @@
 // ("network loss", "1->3 AppendEntries", 17) decides whether the 18th
 // AppendEntries message from node 1 to node 3 is lost.
 //
-// A [Source] answers choices. [Seed] answers them at random, [Overridden] from
-// a list of recorded answers, and other packages from fuzzing input or to try
+// A [Source] answers choices. [Seed] answers them at random, and other packages
+// from a list of recorded answers, from fuzzing input or to try
 // all possibilities. A run depends on nothing but its choices, so this is all
 // that is needed to repeat, shrink and vary it.
 //

@@ -20,19 +20,3 @@ func Example() {
 	// message 3 lost: false
 	// message 4 lost: false
 }
-
-// Lose the third message only.
-func ExampleWithOverrides() {
-	source := choice.WithOverrides(choice.Zero{}, []choice.Override{
-		{Key: choice.Key{Domain: "network loss", Subject: "1->2 Vote", Index: 2}, Value: 999_999},
-	})
-	loss := choice.NewStream(source, "network loss", "1->2 Vote")
-	for i := range 4 {
-		fmt.Println("message", i, "lost:", loss.Occurs(choice.Percent))
-	}
-	// Output:
-	// message 0 lost: false
-	// message 1 lost: false
-	// message 2 lost: true
-	// message 3 lost: false
-}

@@ -9,8 +9,8 @@ import "fmt"
 type Mode struct {
 	Benign bool // the seed is not used: the source is [Zero], unless IsCalm is set
 
-	// If Steps is not 0, the source is a [PCT] that changes priorities about Changes times
-	// in this number of steps.
+	// If Steps is not 0, the source is that of probabilistic concurrency testing, and
+	// changes priorities about Changes times in this number of steps.
 	Changes, Steps uint64
 
 	// If IsCalm is set as well as Benign, the source is Calm.
@@ -29,13 +29,13 @@ func (m Mode) Source(seed uint64) Source {
 	case m.Benign:
 		return Zero{}
 	case m.IsPCT():
-		return NewPCT(seed, m.Changes, m.Steps)
+		return newPCT(seed, m.Changes, m.Steps)
 	default:
 		return Seed(seed)
 	}
 }
 
-// IsPCT reports whether the source is a [PCT]. It delays messages only while a fault does.
+// IsPCT reports whether the source is that of probabilistic concurrency testing. It delays messages only while a fault does.
 func (m Mode) IsPCT() bool { return m.Steps > 0 }
 
 // String returns the mode as [Mode.UnmarshalText] reads it.

@@ -1,6 +1,6 @@
 package choice
 
-// A PCT is a source for probabilistic concurrency testing (Burckhardt et al.,
+// A pct is a source for probabilistic concurrency testing (Burckhardt et al.,
 // ASPLOS 2010), applied to messages as by Ozkan et al. (OOPSLA 2018). Most
 // concurrency bugs need only a few events in an unlikely order. PCT finds them
 // by giving events random priorities that rarely change.
@@ -14,7 +14,7 @@ package choice
 // lowest priority for the rest of the run. On average this happens a given
 // number of times in a run. The original algorithm does it exactly that often,
 // but here each answer must depend only on its key.
-type PCT struct {
+type pct struct {
 	seed    Seed
 	changes uint64
 	steps   uint64
@@ -35,14 +35,14 @@ const levels = 20
 // a duration in nanoseconds.
 const longChoice = 1_000_000
 
-// NewPCT returns a source that changes priorities about the given number of
+// newPCT returns a source that changes priorities about the given number of
 // times in the given number of steps.
-func NewPCT(seed, changes, steps uint64) *PCT {
-	return &PCT{seed: Seed(seed), changes: changes, steps: max(steps, 1), flows: make(map[uint64]*flow)}
+func newPCT(seed, changes, steps uint64) *pct {
+	return &pct{seed: Seed(seed), changes: changes, steps: max(steps, 1), flows: make(map[uint64]*flow)}
 }
 
 // Choose implements [Source].
-func (p *PCT) Choose(topic *Topic, index, n uint64) uint64 {
+func (p *pct) Choose(topic *Topic, index, n uint64) uint64 {
 	switch {
 	case topic.Domain == "network delay":
 		return max(n>>p.level(topic, index), 1) - 1
@@ -57,7 +57,7 @@ func (p *PCT) Choose(topic *Topic, index, n uint64) uint64 {
 }
 
 // level returns the priority of a flow or timer at a step.
-func (p *PCT) level(topic *Topic, step uint64) uint64 {
+func (p *pct) level(topic *Topic, step uint64) uint64 {
 	f := p.flows[topic.hash]
 	if f == nil {
 		drawn := mix(uint64(p.seed)^0x9e3779b97f4a7c15, topic.hash)

@@ -26,10 +26,10 @@ func TestPCTAnswersDependOnlyOnTheKey(t *testing.T) {
 			return key{rapid.Uint64Range(0, uint64(len(topics)-1)).Draw(t, "topic"), rapid.Uint64Range(0, 100).Draw(t, "index")}
 		}), 1, 30).Draw(t, "keys")
 		n := rapid.Uint64Range(1, 1<<40).Draw(t, "n")
-		together := NewPCT(seed, changes, steps)
+		together := newPCT(seed, changes, steps)
 		for _, k := range keys {
 			got := together.Choose(&topics[k.topic], k.index, n)
-			alone := NewPCT(seed, changes, steps).Choose(&topics[k.topic], k.index, n)
+			alone := newPCT(seed, changes, steps).Choose(&topics[k.topic], k.index, n)
 			if got != alone || got >= n {
 				t.Fatalf("%s, #%d: got %d of [0, %d) after other choices, and %d without them", topics[k.topic].Subject, k.index, got, n, alone)
 			}
@@ -41,7 +41,7 @@ func TestPCTChangesAPriorityOnlyToTheLowest(t *testing.T) {
 	const flows, steps, n, changes = 100, 100, uint64(Always), 5
 	changed, slow, fast := 0, 0, 0
 	for seed := range uint64(20) {
-		source := NewPCT(seed, changes, flows*steps)
+		source := newPCT(seed, changes, flows*steps)
 		for _, topic := range delayTopics(flows) {
 			first := source.Choose(&topic, 0, n)
 			last := first
@@ -72,7 +72,7 @@ func TestPCTChangesAPriorityOnlyToTheLowest(t *testing.T) {
 }
 
 func TestPCTAnswersChoicesOtherThanDurationsLikeSeed(t *testing.T) {
-	source, seed := NewPCT(7, 3, 1000), Seed(7)
+	source, seed := newPCT(7, 3, 1000), Seed(7)
 	for _, test := range []struct {
 		domain string
 		n      uint64
@@ -88,7 +88,7 @@ func TestPCTAnswersChoicesOtherThanDurationsLikeSeed(t *testing.T) {
 
 // Otherwise, two servers with the same priority would split every vote.
 func TestPCTTimersWithTheSamePriorityDiffer(t *testing.T) {
-	source := NewPCT(7, 0, 1000)
+	source := newPCT(7, 0, 1000)
 	topic := NewTopic("rand", "node 1 election timeout")
 	seen := make(map[uint64]bool)
 	for i := range uint64(100) {

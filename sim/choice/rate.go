@@ -31,7 +31,7 @@ func (r Rate) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
 // UnmarshalText implements [encoding.TextUnmarshaler].
 func (r *Rate) UnmarshalText(text []byte) error {
-	parsed, err := ParseRate(string(text))
+	parsed, err := parseRate(string(text))
 	if err != nil {
 		return err
 	}
@@ -39,8 +39,8 @@ func (r *Rate) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// ParseRate parses a percentage from 0% to 100% with at most four decimals.
-func ParseRate(text string) (Rate, error) {
+// parseRate parses a percentage from 0% to 100% with at most four decimals.
+func parseRate(text string) (Rate, error) {
 	bad := fmt.Errorf("rate %q: want a percentage from 0%% to 100%% with at most four decimals, such as 2.5%%", text)
 	number, ok := strings.CutSuffix(text, "%")
 	if !ok {

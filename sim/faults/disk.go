@@ -127,7 +127,10 @@ func (f PowerLoss) String() string {
 }
 
 func (f DiskSlow) inject(in *Injector) func() {
-	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.SlowBy(time.Duration(f.By)) })
+	return in.changeDisk(f.Node, func(c *storage.Conditions) {
+		c.WriteLatency.Extra += time.Duration(f.By)
+		c.SyncLatency.Extra += time.Duration(f.By)
+	})
 }
 func (f SyncFailure) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.SyncFailure = max(c.SyncFailure, f.Rate) })

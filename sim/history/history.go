@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -112,62 +111,3 @@ func (h *History) Operations() []Operation {
 
 // Len returns the number of operations.
 func (h *History) Len() int { return len(h.operations) }
-
-// Hash returns a hash of all operations.
-func (h *History) Hash() uint64 {
-	digest := digest(14695981039346656037)
-	for i := range h.operations {
-		op := &h.operations[i]
-		digest.word(uint64(op.Client))
-		digest.word(op.Invoked)
-		digest.word(op.Returned<<2 | uint64(op.Outcome))
-		digest.word(uint64(op.Call))
-		digest.word(uint64(op.Return))
-		digest.value(op.Input)
-		digest.value(op.Output)
-	}
-	return uint64(digest)
-}
-
-// A digest is an FNV-1a hash.
-type digest uint64
-
-func (d *digest) word(w uint64) { *d = (*d ^ digest(w)) * 1099511628211 }
-
-func (d *digest) text(s string) {
-	for i := range len(s) {
-		d.word(uint64(s[i]))
-	}
-	d.word(0x100)
-}
-
-func (d *digest) flag(f bool) {
-	if f {
-		d.word(2)
-	} else {
-		d.word(1)
-	}
-}
-
-func (d *digest) value(v any) {
-	switch v := v.(type) {
-	case nil:
-		d.word(0)
-	case Input:
-		d.word(uint64(v.F))
-		d.text(v.Key)
-		d.text(v.Value)
-		d.text(v.Old)
-		if v.From != "" || v.To != "" || v.Amount != 0 { // so that the hashes of histories without them did not change
-			d.text(v.From)
-			d.text(v.To)
-			d.word(uint64(v.Amount))
-		}
-	case Output:
-		d.text(v.Value)
-		d.flag(v.Found)
-		d.flag(v.Applied)
-	default:
-		d.text(fmt.Sprintf("%v", v))
-	}
-}

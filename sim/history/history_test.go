@@ -2,54 +2,6 @@ package history
 
 import "testing"
 
-func TestDifferentHistoriesHaveDifferentHashes(t *testing.T) {
-	base := func() *History {
-		h := new(History)
-		h.Return(h.Invoke(1, 5, Input{F: CAS, Key: "k", Value: "v", Old: "o"}), 7, OK, Output{Value: "x"})
-		return h
-	}
-	if once, again := base().Hash(), base().Hash(); once != again {
-		t.Fatal("the same history has two hashes")
-	}
-	seen := map[uint64]int{base().Hash(): -1}
-	for i, change := range []func(op *Operation){
-		func(op *Operation) { op.Client = 2 },
-		func(op *Operation) { op.Call = 6 },
-		func(op *Operation) { op.Return = 8 },
-		func(op *Operation) { op.Invoked = 2 },
-		func(op *Operation) { op.Returned = 3 },
-		func(op *Operation) { op.Outcome = Failed },
-		func(op *Operation) { op.Output = nil },
-		func(op *Operation) { op.Output = Output{Value: "x", Found: true} },
-		func(op *Operation) { op.Output = Output{Value: "x", Applied: true} },
-		func(op *Operation) { op.Output = Output{Value: "y"} },
-		func(op *Operation) { op.Input = Input{F: CAS, Key: "kv", Old: "o"} },
-		func(op *Operation) { op.Input = Input{F: CAS, Key: "k", Value: "vo"} },
-		func(op *Operation) { op.Input = Input{F: Write, Key: "k", Value: "v", Old: "o"} },
-		func(op *Operation) { op.Input = Input{F: Transfer, From: "a", To: "b", Amount: 1} },
-		func(op *Operation) { op.Input = Input{F: Transfer, From: "ab", Amount: 1} },
-		func(op *Operation) { op.Input = Input{F: Transfer, To: "ab", Amount: 1} },
-		func(op *Operation) { op.Input = Input{F: Transfer, From: "a", To: "b", Amount: -1} },
-		func(op *Operation) { op.Input = "something else" },
-	} {
-		h := base()
-		change(&h.operations[0])
-		if other, ok := seen[h.Hash()]; ok {
-			t.Errorf("changes %d and %d give the same hash", i, other)
-		}
-		seen[h.Hash()] = i
-	}
-}
-
-func TestHashesNeverChange(t *testing.T) {
-	var h History
-	h.Return(h.Invoke(1, 5, Input{F: Write, Key: "k", Value: "v"}), 7, OK, Output{})
-	h.Return(h.Invoke(2, 8, 12), 9, OK, "twelve")
-	if got, want := h.Hash(), uint64(4926792924577261279); got != want {
-		t.Errorf("got hash %d, want %d: published hashes are no longer valid", got, want)
-	}
-}
-
 func TestInputsPrintAsCalls(t *testing.T) {
 	for want, in := range map[string]Input{
 		`read`:                           {F: Read},

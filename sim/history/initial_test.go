@@ -15,12 +15,12 @@ func TestAfterPutsOperationsFirstInTheirOrder(t *testing.T) {
 		h.Invoke(2, 1, write("open"))
 		h.Return(read, 2, OK, Output{Value: "b", Found: true})
 	}
-	hash := h.Hash()
+	before := slices.Clone(h.Operations())
 	got := h.After(write("a")).After(write("b"))
 	if !slices.Equal(got.Operations(), want.Operations()) || got.sequence != want.sequence {
 		t.Errorf("got %+v\nwant %+v", got, want)
 	}
-	if h.Hash() != hash {
+	if !slices.Equal(h.Operations(), before) {
 		t.Error("After has changed the history")
 	}
 }

@@ -4,11 +4,13 @@ package machinetest
 
 import (
 	"os"
-	"seedbed.example/sim/choice"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"seedbed.example/internal/choicelog"
+	"seedbed.example/sim/choice"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
@@ -75,7 +77,7 @@ func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
 		})
 	}
 	plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
-	config := scenarios.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choice.Recorder)}
+	config := scenarios.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choicelog.Recorder)}
 	before := bank(saveBalance)
 	mustRun(t, before, config)
 	decisions := config.Decisions.Decisions()

@@ -65,9 +65,9 @@ func failure(err error) syscall.Errno {
 		return syscall.ENOSPC
 	case errors.Is(err, storage.ErrNotExist):
 		return syscall.ENOENT
-	case errors.Is(err, storage.ErrExist):
+	case errors.Is(err, simdisk.ErrExist):
 		return syscall.EEXIST
-	case errors.Is(err, storage.ErrNotEmpty):
+	case errors.Is(err, simdisk.ErrNotEmpty):
 		return syscall.ENOTEMPTY
 	default:
 		return syscall.EIO

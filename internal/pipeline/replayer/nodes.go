@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -67,7 +68,7 @@ func (r savedRun) withSavedDraws(ctx context.Context, how Options, oldNames map[
 	source := r.Choices.Source(r.Seed)
 	for range rounds {
 		config := other.Reported()
-		config.Decisions = new(choice.Recorder)
+		config.Decisions = new(choicelog.Recorder)
 		if _, err := how.executor().Try(ctx, config); err != nil {
 			break
 		}

@@ -14,11 +14,11 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -68,14 +68,14 @@ func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario
 
 func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, record bool) (*Replay, error) {
 	config := r.Config()
-	config.Record, config.Decisions = record, new(choice.Recorder)
+	config.Record, config.Decisions = record, new(choicelog.Recorder)
 	result, err := executor.Run(ctx, scenario, config)
 	if err != nil {
 		return r.replayRefused(ctx, scenario, record, err)
 	}
 	result.Config.Decisions = nil
 	replay := r.compare(result)
-	replay.drewOwn = slices.ContainsFunc(config.Decisions.Decisions(), func(d choice.Decision) bool { return d.Own })
+	replay.drewOwn = slices.ContainsFunc(config.Decisions.Decisions(), func(d choicelog.Decision) bool { return d.Own })
 	if result.Verdict != checkers.Holds {
 		return replay, nil
 	}
@@ -184,7 +184,7 @@ func lacksNames(e faults.Entry) bool {
 
 // whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed
 // these faults, and made these choices.
-func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choice.Decision) string {
+func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choicelog.Decision) string {
 	details := prose.List("not injected: ", runspec.Texts(missed)) + prose.List("not used: ", lostChoices(replay.Result, made))
 	switch {
 	case r.Violation != nil && r.Mistake != "":
@@ -205,7 +205,7 @@ func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choice.Dec
 // A fix changes what a run does after its faults, so it often leaves overrides unused: data that is synced now can't
 // be torn, and a message that is no longer sent can't be slow. If there are faults, an override is therefore lost only
 // if the run has nothing that it could be about. Without faults, the overrides are all that made the run fail.
-func lostChoices(r *scenarios.Result, made []choice.Decision) (lost []string) {
+func lostChoices(r *scenarios.Result, made []choicelog.Decision) (lost []string) {
 	for _, o := range r.UnusedOverrides() {
 		applies := false
 		switch _, kind, _ := strings.Cut(o.Subject, " "); {
@@ -215,7 +215,7 @@ func lostChoices(r *scenarios.Result, made []choice.Decision) (lost []string) {
 		case runspec.IsNetwork(o.Domain):
 			applies = r.World.HasSent(kind)
 		default:
-			applies = slices.ContainsFunc(made, func(d choice.Decision) bool {
+			applies = slices.ContainsFunc(made, func(d choicelog.Decision) bool {
 				return d.Domain == o.Domain && d.Subject == o.Subject
 			})
 		}

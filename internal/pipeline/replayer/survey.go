@@ -7,11 +7,11 @@ import (
 
 	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -66,7 +66,7 @@ func (s *survey) note(of string, texts ...string) {
 
 // run makes a run, and notes its names.
 func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
-	config.Decisions = new(choice.Recorder)
+	config.Decisions = new(choicelog.Recorder)
 	r, err := s.executor.Try(ctx, config)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -139,7 +140,7 @@ func (sh *shrinker) removeOperationsBeforeCounts() bool {
 		config.Choices, config.Overrides = sh.calm(), nil
 		base := config.Choices.Source(config.Seed)
 		config.Source = &follower{
-			following: following, keyed: keyed, base: base, byKey: choice.WithOverrides(base, keyed), byAnchor: byAnchor,
+			following: following, keyed: keyed, base: base, byKey: choicelog.WithOverrides(base, keyed), byAnchor: byAnchor,
 			anchoring: newAnchoring(m.clients, sent), answered: make(map[choice.Key]uint64),
 		}
 		return config
@@ -147,7 +148,7 @@ func (sh *shrinker) removeOperationsBeforeCounts() bool {
 }
 
 // anchoredAnswers returns the answers to counted choices that are not benign.
-func anchoredAnswers(decisions []choice.Decision, a *anchoring) map[anchor]uint64 {
+func anchoredAnswers(decisions []choicelog.Decision, a *anchoring) map[anchor]uint64 {
 	answers := make(map[anchor]uint64)
 	seen := make(map[choice.Key]bool)
 	for _, d := range decisions {

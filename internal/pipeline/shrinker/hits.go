@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -52,7 +53,7 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
 	var finder *hitFinder
 	origin := sh.measurement().origin
 	config, watched := sh.best, *sh.Scenario
-	config.Decisions = new(choice.Recorder)
+	config.Decisions = new(choicelog.Recorder)
 	watched.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
 		engine := friend.Of(w)
 		if engine.Purpose() != nil { // this world only serves that of the run
@@ -80,7 +81,7 @@ type hitFinder struct {
 	entry    faults.Entry
 	origin   time.Duration // of its times
 	target   target
-	recorder *choice.Recorder
+	recorder *choicelog.Recorder
 	passes   map[faults.Place]int // so far; Times is 0 in the keys
 	hits     faults.Plan
 }
@@ -106,7 +107,7 @@ func (f *hitFinder) watch(p *friend.Pass) {
 	}
 	before := len(f.recorder.Decisions())
 	p.Done = append(p.Done, func(time.Duration) {
-		chosen := func(d choice.Decision) bool { return d.Domain == t.domain && d.Value != 0 }
+		chosen := func(d choicelog.Decision) bool { return d.Domain == t.domain && d.Value != 0 }
 		if t.rate == choice.Always || slices.ContainsFunc(f.recorder.Decisions()[before:], chosen) {
 			f.hits = append(f.hits, faults.Entry{Fault: place})
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/scenarios"
@@ -19,12 +20,12 @@ type measurement struct {
 
 	plainFaults int // with each strike of a fault that reacts
 
-	decisions []choice.Decision // in the order in which they were made
-	clients   map[string]int    // the numbers of their nodes, by the subject of their operations
-	struck    []time.Duration   // for each entry of the plan that counts events, when its count was reached
-	origin    time.Duration     // the time of the run from which those of the plan count, and the others here
-	faultsEnd time.Duration     // no fault that begins later matters
-	invoked   int               // the number of operations that had begun at the violation
+	decisions []choicelog.Decision // in the order in which they were made
+	clients   map[string]int       // the numbers of their nodes, by the subject of their operations
+	struck    []time.Duration      // for each entry of the plan that counts events, when its count was reached
+	origin    time.Duration        // the time of the run from which those of the plan count, and the others here
+	faultsEnd time.Duration        // no fault that begins later matters
+	invoked   int                  // the number of operations that had begun at the violation
 }
 
 // measure repeats the best run, and returns its size and the choices with another than the benign answer. If the shrink
@@ -39,7 +40,7 @@ func (sh *shrinker) measurement() *measurement {
 		return sh.measured
 	}
 	config := sh.best
-	config.Decisions = new(choice.Recorder)
+	config.Decisions = new(choicelog.Recorder)
 	result, err := sh.run(sh.ctx, config)
 	if err != nil { // only because the shrink has ended, since it has run before
 		size := sizeOf(sh.shrunk.Result)
@@ -60,7 +61,7 @@ func (sh *shrinker) measurement() *measurement {
 	return sh.measured
 }
 
-func newMeasurement(r *scenarios.Result, recorded *choice.Recorder, calm choice.Source) *measurement {
+func newMeasurement(r *scenarios.Result, recorded *choicelog.Recorder, calm choice.Source) *measurement {
 	sameKey := func(a, b choice.Override) bool { return a.Key == b.Key }
 	m := &measurement{
 		choices:   slices.CompactFunc(recorded.OverridesFor(calm), sameKey),

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
@@ -343,7 +344,7 @@ func TestShrunkRunDoesNotDependOnItsSeed(t *testing.T) {
 		t.Fatal(err)
 	}
 	config.Seed += 12345
-	config.Decisions = new(choice.Recorder)
+	config.Decisions = new(choicelog.Recorder)
 	got, err := builtin.Raft().Run(t.Context(), config)
 	if err != nil || got.Hash != want.Hash {
 		t.Errorf("another seed changes the run: %v, %v", got, err)

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -32,7 +33,7 @@ type position int
 // deviations returns all single deviations from a run with these choices, in
 // order. They are in the given domains; those about the network are about
 // messages between servers only. Servers have the IDs 1 to n.
-func deviations(choices []choice.Decision, domains []string, servers int) iter.Seq2[position, deviation] {
+func deviations(choices []choicelog.Decision, domains []string, servers int) iter.Seq2[position, deviation] {
 	return func(yield func(position, deviation) bool) {
 		crashes := slices.Contains(domains, CrashDomain)
 		sent := make(map[runspec.Flow]int)
@@ -64,7 +65,7 @@ func deviations(choices []choice.Decision, domains []string, servers int) iter.S
 }
 
 // alternatives returns the answers to try for a choice: all of them if they are few, otherwise a low and a high one.
-func alternatives(d choice.Decision) []uint64 {
+func alternatives(d choicelog.Decision) []uint64 {
 	const few = 256 // of so many values, random numbers are often the same
 	switch {
 	case d.N <= 1:

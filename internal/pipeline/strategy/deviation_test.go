@@ -6,16 +6,17 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/sim/choice"
 )
 
 // decision returns a choice among n whose answer was 0.
-func decision(domain, subject string, index, n uint64) choice.Decision {
-	return choice.Decision{Override: choice.Override{Key: choice.Key{Domain: domain, Subject: subject, Index: index}}, N: n}
+func decision(domain, subject string, index, n uint64) choicelog.Decision {
+	return choicelog.Decision{Override: choice.Override{Key: choice.Key{Domain: domain, Subject: subject, Index: index}}, N: n}
 }
 
 func TestDeviationsAreInTheOrderOfChoices(t *testing.T) {
-	choices := []choice.Decision{
+	choices := []choicelog.Decision{
 		decision("rand", "node 1 jitter", 0, 100),
 		decision("network loss", "1->2 Vote", 0, 1000),
 		decision("network latency", "1->2 Vote", 0, 1000),

@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/scenarios"
@@ -136,7 +137,7 @@ func (x *exhaustive) Generation() iter.Seq[scenarios.Config] {
 func (x *exhaustive) first() scenarios.Config {
 	config := x.base
 	config.Plan = append(faults.Plan{}, config.Plan...) // never nil: that would draw a plan
-	config.Decisions = choice.Record(nil)
+	config.Decisions = new(choicelog.Recorder)
 	return config
 }
 
@@ -150,7 +151,7 @@ func (x *exhaustive) config(c candidate) scenarios.Config {
 		}
 	}
 	if len(c.deviations) < x.depth {
-		config.Decisions = choice.Record(nil)
+		config.Decisions = new(choicelog.Recorder)
 	}
 	return config
 }

@@ -14,7 +14,7 @@ import (
 // small because most bugs need only a few delays.
 const defaultChanges = 3
 
-// pct is probabilistic concurrency testing; see [choice.PCT]. It needs the
+// pct is probabilistic concurrency testing; see [choice.Mode]. It needs the
 // number of steps of a run, which it takes from a first, ordinary run.
 type pct struct {
 	base    scenarios.Config

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/checklog"
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
@@ -40,13 +40,13 @@ func Names() (all []Name) {
 	for _, m := range models.All() {
 		all = append(all, Name{ID: m.ID, Summary: m.Summary})
 	}
-	described := checkers.All()
+	described := checklog.Checkers()
 	for _, p := range []workload.Property{
 		workload.Counter{}, workload.Set{}, workload.SetFull{}, workload.Queue{}, workload.TotalQueue{},
 		workload.Bank{}, workload.UniqueIDs{}, workload.LongFork{}, workload.Kafka{}, workload.Comments{},
 		workload.Sequential{},
 	} {
-		at := slices.IndexFunc(described, func(c checkers.Checker) bool { return c.ID == p.Checker() })
+		at := slices.IndexFunc(described, func(c checklog.Checker) bool { return c.ID == p.Checker() })
 		all = append(all, Name{ID: p.Checker(), Summary: described[at].Summary, property: p})
 	}
 	const counterSummary = "each final read is the sum of the acknowledged adds and some of unknown outcome, as in Maelstrom"

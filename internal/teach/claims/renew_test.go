@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
@@ -56,7 +57,7 @@ func findRun(
 func choicesApartFromTiming(
 	ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config,
 ) ([]choice.Override, error) {
-	config.Decisions = new(choice.Recorder)
+	config.Decisions = new(choicelog.Recorder)
 	if _, err := scenario.Run(ctx, config); err != nil {
 		return nil, err
 	}
