@@ -2,11 +2,11 @@ package outbox
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/plainjson"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/wal"
@@ -34,8 +34,6 @@ type Broker struct {
 	options BrokerOptions
 	env     sim.Env
 	log     *wal.Log
-	codec   plainjson.Codec
-	coded   brokerRecord // what codec writes or reads, which would otherwise be allocated
 	records int
 	queues  []*queue
 	next    uint64 // number of the next message
@@ -94,10 +92,11 @@ func (b *Broker) Start(env sim.Env) {
 	b.must(err)
 	b.log, b.records = log, len(payloads)
 	for i, payload := range payloads {
-		if err := plainjson.Unmarshal(&b.codec, string(payload), &b.coded, (*brokerRecord).code); err != nil {
+		var r brokerRecord
+		if err := json.Unmarshal(payload, &r); err != nil {
 			env.Halt(fmt.Errorf("record %d: %w", i+1, err))
 		}
-		b.apply(b.coded)
+		b.apply(r)
 	}
 	for _, q := range b.queues {
 		b.deliver(q)
@@ -240,8 +239,9 @@ func (b *Broker) append(r brokerRecord) {
 
 // logRecord appends a record to the log's buffer.
 func (b *Broker) logRecord(r brokerRecord) {
-	b.coded = r
-	b.log.Append(plainjson.Marshal(&b.codec, &b.coded, (*brokerRecord).code))
+	payload, err := json.Marshal(r)
+	b.must(err)
+	b.log.Append(payload)
 	b.records++
 }
 

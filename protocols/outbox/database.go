@@ -1,10 +1,10 @@
 package outbox
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/plainjson"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
@@ -70,8 +70,6 @@ type Database struct {
 	rules *Rules
 	state State
 	log   *wal.Log
-	codec plainjson.Codec
-	coded Record // what codec writes or reads, which would otherwise be allocated
 
 	inbox        inbox
 	rows         []Message // the outbox, in order
@@ -99,10 +97,11 @@ func OpenDatabase(host Host, state State, rules *Rules, compacts int) *Database 
 	}
 	d.log, d.records = log, len(payloads)
 	for i, payload := range payloads {
-		if err := plainjson.Unmarshal(&d.codec, string(payload), &d.coded, (*Record).code); err != nil {
+		var r Record
+		if err := json.Unmarshal(payload, &r); err != nil {
 			host.Halt(fmt.Errorf("record %d: %w", i+1, err))
 		}
-		d.apply(d.coded)
+		d.apply(r)
 	}
 	return d
 }
@@ -231,8 +230,9 @@ func (d *Database) append(r Record) {
 
 // record appends a record to the log's buffer.
 func (d *Database) record(r Record) {
-	d.coded = r
-	d.log.Append(plainjson.Marshal(&d.codec, &d.coded, (*Record).code))
+	payload, err := json.Marshal(r)
+	d.must(err)
+	d.log.Append(payload)
 	d.records++
 }
 

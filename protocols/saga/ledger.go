@@ -1,12 +1,11 @@
 package saga
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-
-	"seedbed.example/internal/base/plainjson"
 )
 
 // A Ledger is the state of a participant: its accounts, and what each saga has
@@ -179,11 +178,10 @@ func (l *Ledger) Overdrawn() string {
 }
 
 // Snapshot implements [outbox.State].
-func (l *Ledger) Snapshot() string {
-	return string(plainjson.Marshal(new(plainjson.Codec), l, (*Ledger).code))
-}
+func (l *Ledger) Snapshot() string { return encode(l) }
 
 // Restore implements [outbox.State].
 func (l *Ledger) Restore(snapshot string) error {
-	return plainjson.Unmarshal(new(plainjson.Codec), snapshot, l, (*Ledger).code)
+	*l = Ledger{} // package json would add to its maps
+	return json.Unmarshal([]byte(snapshot), l)
 }

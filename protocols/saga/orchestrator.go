@@ -138,7 +138,7 @@ func (o *orchestrator) advance(s *Saga, phase Phase, step int) {
 	next := *s
 	next.Phase, next.Step = phase, step
 	o.noteProgress(&next)
-	tx := outbox.Transaction{Change: o.sagas.encode(&next)}
+	tx := outbox.Transaction{Change: encode(&next)}
 	if !next.Ended() {
 		tx.Messages = []outbox.Draft{{Topic: next.service(), Body: next.command().String()}}
 	}
@@ -201,7 +201,7 @@ func (o *orchestrator) receiveReply(s *Saga, timeout time.Duration) (Reply, bool
 	case *Place:
 		if o.sagas.find(m.ID) == nil {
 			o.noteOrder(m.Order)
-			o.commit(outbox.Transaction{Change: o.sagas.encode(&Saga{Order: m.Order, Phase: Placed})})
+			o.commit(outbox.Transaction{Change: encode(&Saga{Order: m.Order, Phase: Placed})})
 		}
 		o.answer(from, m.ID)
 	case *Read:

@@ -1,9 +1,8 @@
 package saga
 
 import (
+	"encoding/json"
 	"fmt"
-
-	"seedbed.example/internal/base/plainjson"
 )
 
 // Sagas is the state of an orchestrator: the sagas of all orders that it has
@@ -12,7 +11,6 @@ type Sagas struct {
 	all   []*Saga          // in the order in which they were accepted
 	byID  map[string]*Saga // the same by the ID of the order
 	ended int              // how many of the first ones have ended, at least
-	codec plainjson.Codec
 }
 
 func newSagas() *Sagas { return &Sagas{byID: make(map[string]*Saga)} }
@@ -105,15 +103,16 @@ func (s *Sagas) Unfinished() *Saga {
 	return nil
 }
 
-// encode returns the change that stores a saga.
-func (s *Sagas) encode(saga *Saga) string {
-	return string(plainjson.Marshal(&s.codec, saga, (*Saga).code))
+// encode returns the change that stores a saga, or a snapshot.
+func encode(state any) string {
+	text, _ := json.Marshal(state) // it has only strings and numbers
+	return string(text)
 }
 
 // Apply implements [outbox.State].
 func (s *Sagas) Apply(change string) error {
 	var saga Saga
-	if err := plainjson.Unmarshal(&s.codec, change, &saga, (*Saga).code); err != nil {
+	if err := json.Unmarshal([]byte(change), &saga); err != nil {
 		return fmt.Errorf("%q: %w", change, err)
 	}
 	if old := s.find(saga.ID); old != nil {
@@ -130,12 +129,12 @@ func (s *Sagas) add(saga *Saga) {
 }
 
 // Snapshot implements [outbox.State].
-func (s *Sagas) Snapshot() string { return string(plainjson.Marshal(&s.codec, &s.all, codeSagas)) }
+func (s *Sagas) Snapshot() string { return encode(s.all) }
 
 // Restore implements [outbox.State].
 func (s *Sagas) Restore(snapshot string) error {
 	var all []*Saga
-	if err := plainjson.Unmarshal(&s.codec, snapshot, &all, codeSagas); err != nil {
+	if err := json.Unmarshal([]byte(snapshot), &all); err != nil {
 		return err
 	}
 	*s = *newSagas()

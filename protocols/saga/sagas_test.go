@@ -27,7 +27,7 @@ func TestSagasAreFoundByOrderAndProgress(t *testing.T) {
 			default:
 				model[i] = &saga
 			}
-			if err := s.Apply(s.encode(&saga)); err != nil {
+			if err := s.Apply(encode(&saga)); err != nil {
 				t.Fatal(err)
 			}
 			if rapid.Bool().Draw(t, "restart") {
