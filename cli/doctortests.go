@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/search/doctor"
@@ -37,7 +38,7 @@ func (a *app) doctorTests(c *cobra.Command, path string, seeds uint64) error {
 		}
 	}
 	tests := doctor.Tests{Seeds: seeds, Command: func(ctx context.Context) *exec.Cmd {
-		return exec.CommandContext(ctx, "go", "test", "-count=1", path)
+		return gocmd.Go{}.Command(ctx, "test", "-count=1", path)
 	}}
 	if terminal.Is(a.rawErr) {
 		tests.Progress = func(c doctor.Conditions) { fmt.Fprintf(a.err, "go test %s %v ...\n", path, c) }

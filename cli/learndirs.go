@@ -3,10 +3,10 @@ package cli
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/teach/course"
 )
 
@@ -58,15 +58,12 @@ func lessonsAround(dir string) (found lessonsDir, ok bool) {
 	return found, true
 }
 
-// lessonsModuleLine is in the go.mod that "learn start" writes.
-var lessonsModuleLine = regexp.MustCompile(`(?m)^module lessons\s*$`)
-
 // isLessonsDir reports whether a lesson or challenge was started in a directory. Names such as log and disk are common,
 // so they count only in a directory with the right name, or with the version that "learn start" writes.
 func isLessonsDir(dir string) bool {
 	named := filepath.Base(dir) == lessonsName
 	goMod, _ := os.ReadFile(filepath.Join(dir, "go.mod"))
-	if named && lessonsModuleLine.Match(goMod) { // even if the learner has removed all lessons to begin again
+	if named && gocmd.ModulePath(goMod) == lessonsName { // even if the learner has removed all lessons to begin again
 		return true
 	}
 	return slices.ContainsFunc(exerciseDirs(), func(name string) bool {

@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/grading"
-	"seedbed.example/internal/teach/source"
 )
 
 // gradesObject is the table of a class as JSON.
@@ -65,7 +65,7 @@ func (a *app) grade(ctx context.Context, class grading.Class, exercise string) (
 	if class.Timeout <= 0 {
 		return fmt.Errorf("--timeout %v: want a positive duration, such as 10m", class.Timeout)
 	}
-	if err := errors.Join(checkFirstSeed(class.From), source.NeedGo("grading")); err != nil {
+	if err := errors.Join(checkFirstSeed(class.From), gocmd.Need("grading")); err != nil {
 		return err
 	}
 	class.Exercise, err = findExercise(ctx, exercise)

@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"bufio"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -208,24 +206,13 @@ func (a *app) toolchain(c *cobra.Command) (*overlay.Toolchain, error) {
 // compileLibrary compiles the part of the standard library that all tests need, and prints progress.
 func (a *app) compileLibrary(c *cobra.Command, t *overlay.Toolchain) error {
 	fmt.Fprintf(a.err, "Compiling the standard library of %s with another scheduler. This happens once.\n", t.Version)
-	build := t.Command(c.Context(), "build", "-v", "-o=", "testing/synctest") // GOFLAGS may have -o for tests
-	lines, err := build.StderrPipe()
-	if err != nil {
-		return err
-	}
+	build := t.Command(c.Context(), "build", "-o=", "testing/synctest") // GOFLAGS may have -o for tests
+	build.Stderr = a.rawErr
 	if err := build.Start(); err != nil {
 		return err
 	}
-	display := cmp.Or(a.newDisplay(), a.newLog())
-	packages, last := 0, ""
-	for text := bufio.NewScanner(lines); text.Scan(); {
-		packages++
-		last = text.Text()
-		display.Update(func() progress.Status { return progress.Textf("%d packages compiled", packages) })
-	}
-	display.Clear()
-	if err := build.Wait(); err != nil {
-		return fmt.Errorf("go build: %w: %s", err, last)
+	if err := overlay.WaitWithProgress(build, a.err, "the standard library"); err != nil {
+		return fmt.Errorf("go build: %w", err)
 	}
 	return nil
 }
@@ -248,14 +235,14 @@ sync/atomic: build with seedbed test -c to keep them.
 			if err != nil {
 				return err
 			}
-			flag, err := testrun.GoWord("-overlay=" + t.Overlay)
+			flag, err := goflags.Quote("-overlay=" + t.Overlay)
 			if err != nil {
 				return fmt.Errorf("%w: set XDG_CACHE_HOME to another directory", err)
 			}
 			flags := strings.TrimSpace(t.Flags + " " + flag)
 			given, _ := goflags.Take(goflags.Words(t.Flags), "gcflags")
 			for _, flag := range t.TestFlags(given) {
-				if flag, err = testrun.GoWord(flag); err != nil {
+				if flag, err = goflags.Quote(flag); err != nil {
 					return err
 				}
 				flags += " " + flag

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/testflags"
 	"seedbed.example/internal/search/testrun"
 )
 
@@ -66,7 +66,7 @@ func (s *search) takeSwitches(ctx context.Context, args []string) (rest []string
 	}
 	// Releases passed these two on to the tests.
 	shared := []string{"keep-going", "plain"}
-	ofTests := testflags.Among(ctx, args, shared...)
+	ofTests := gocmd.TestFlags(ctx, args, shared...)
 	values := make(map[string]string)
 	for _, name := range shared {
 		if slices.Contains(ofTests, name) {

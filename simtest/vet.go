@@ -4,13 +4,13 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
+	"slices"
 	"time"
 
 	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/progress"
 )
@@ -39,13 +39,9 @@ func vetPackage(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 
-	args := []string{"vet", "-vettool=" + tool}
-	for _, setting := range module.Info().Settings {
-		if setting.Key == "-tags" {
-			args = append(args, "-tags="+setting.Value)
-		}
-	}
-	output, err := goCommand(ctx, append(args, ".")...).CombinedOutput()
+	vet := gocmd.Go{}.Command(ctx, slices.Concat([]string{"vet", "-vettool=" + tool}, module.TagsFlag(module.Info()), []string{"."})...)
+	vet.WaitDelay = time.Second // for the compilers that it has started
+	output, err := vet.CombinedOutput()
 	findings := vetFinding.FindAllString(string(output), -1)
 	if err != nil && len(findings) == 0 { // go vet also fails if it has findings
 		return nil, fmt.Errorf("go vet: %w: %s", err, output)
@@ -63,22 +59,11 @@ func showVetProgress() (stop func()) {
 }
 
 func buildVet(ctx context.Context, tool string) error {
-	listed, err := goCommand(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path).Output()
-	source := strings.TrimSpace(string(listed))
+	source, err := gocmd.Go{}.Output(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path)
 	if err != nil || source == "" { // as if it is vendored, or the test runs without its source
 		return fmt.Errorf("the go command does not find the source of %s", module.Path)
 	}
-	build := goCommand(ctx, "build", "-mod=readonly", "-buildvcs=false", "-o", tool, "./internal/search/vet/command")
-	build.Dir, build.Env = source, append(os.Environ(), "GOWORK=off")
-	output, err := build.CombinedOutput()
-	if err != nil {
-		return fmt.Errorf("go build: %w: %s", err, output)
-	}
-	return nil
-}
-
-func goCommand(ctx context.Context, args ...string) *exec.Cmd {
-	command := exec.CommandContext(ctx, "go", args...)
-	command.WaitDelay = time.Second // for the compilers that it has started
-	return command
+	inSource := gocmd.Go{Dir: source}.With("GOWORK=off")
+	_, err = inSource.Output(ctx, "build", "-mod=readonly", "-buildvcs=false", "-o", tool, "./internal/search/vet/command")
+	return err
 }

@@ -22,6 +22,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/guest/container"
 	"seedbed.example/internal/guest/overlay"
@@ -97,7 +98,7 @@ func run(ctx context.Context, args []string) error {
 // goTest returns the command that runs the tests. Where there can be no machines, as with a Go that is too new, or
 // -overlay is taken, the other tests run, and those with machines say what they lack.
 func goTest(ctx context.Context, args []string) *exec.Cmd {
-	plain := exec.CommandContext(ctx, "go", append([]string{"test"}, args...)...)
+	plain := gocmd.Go{}.Command(ctx, append([]string{"test"}, args...)...)
 	if runtime.GOOS != "linux" {
 		return plain
 	}

@@ -2,6 +2,7 @@
 package goflags
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -52,4 +53,29 @@ func Take(args []string, name string) (values, rest []string) {
 		}
 	}
 	return values, rest
+}
+
+// Select returns the flags with some names, each as -name=value.
+func Select(args []string, names ...string) (flags []string) {
+	for _, name := range names {
+		values, _ := Take(args, name)
+		for _, value := range values {
+			flags = append(flags, "-"+name+"="+value)
+		}
+	}
+	return flags
+}
+
+// Quote quotes a word for GOFLAGS or -exec. The go command knows quotes around a word, but no escapes.
+func Quote(word string) (string, error) {
+	switch {
+	case !strings.ContainsAny(word, " \t\r\n"):
+		return word, nil
+	case !strings.Contains(word, `"`):
+		return `"` + word + `"`, nil
+	case !strings.Contains(word, "'"):
+		return "'" + word + "'", nil
+	default:
+		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
+	}
 }

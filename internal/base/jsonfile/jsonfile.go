@@ -1,5 +1,5 @@
-// Package jsonfile rewrites errors of encoding/json for people who edit JSON
-// files by hand: which line is wrong, what it has, and what it should have.
+// Package jsonfile reads and writes JSON files. It rewrites errors of encoding/json for people who edit them by hand:
+// which line is wrong, what it has, and what it should have.
 package jsonfile
 
 import (
@@ -27,25 +27,11 @@ func At(data []byte, offset int64, err error) error {
 		} else if at := offset - 1; at >= 0 && at < int64(len(data)) {
 			err = cmp.Or(mistyped(data[at:], syntax.Error()), err)
 		}
-		if wrong := checkEncoding(data); wrong != nil {
-			err = wrong
-		}
 	case errors.As(err, &field) && err == error(field):
 		offset = field.Offset
 	}
 	line := 1 + bytes.Count(data[:min(max(int(offset), 0), len(data))], []byte("\n"))
 	return fmt.Errorf("line %d: %w", line, Explain(err))
-}
-
-// checkEncoding returns an error if data begins with a byte order mark, as some editors
-// and shells write it.
-func checkEncoding(data []byte) error {
-	for _, mark := range []string{"\xef\xbb\xbf", "\xff\xfe", "\xfe\xff"} {
-		if bytes.HasPrefix(data, []byte(mark)) {
-			return errors.New("the file begins with a byte order mark: save it as UTF-8 without one")
-		}
-	}
-	return nil
 }
 
 // Explain rewrites err without the names of Go types and packages.

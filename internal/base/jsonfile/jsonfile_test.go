@@ -22,8 +22,6 @@ func TestAt(t *testing.T) {
 		"{\"seed\": 1.5}":              "line 1: seed is 1.5: want an integer",
 		"{\"byte\": 256}":              "line 1: byte is 256: want -128 to 127",
 		"{}\n x":                       "line 2: invalid character 'x' after top-level value",
-		"\xef\xbb\xbf{}":               "line 1: the file begins with a byte order mark: save it as UTF-8 without one",
-		"\xff\xfe{\x00":                "line 1: the file begins with a byte order mark: save it as UTF-8 without one",
 		"{\"inner\": {\n\"N\": true}}": "line 2: N is a bool: want an integer",
 		"{\"on\": 3}":                  "line 1: on is a number: want true or false",
 		"[]":                           "line 1: this is an array: want an object",

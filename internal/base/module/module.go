@@ -107,3 +107,13 @@ func (b *Build) stamp(info *debug.BuildInfo) {
 		}
 	}
 }
+
+// TagsFlag returns the flag -tags with which a program was built, if it has one.
+func TagsFlag(info *debug.BuildInfo) []string {
+	for _, setting := range info.Settings {
+		if setting.Key == "-tags" {
+			return []string{"-tags=" + setting.Value}
+		}
+	}
+	return nil
+}

@@ -3,18 +3,18 @@ package origin
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/sorted"
 )
@@ -28,45 +28,19 @@ var (
 // OwnSources returns the [Sources] of this program.
 var OwnSources = sync.OnceValue(func() string { return Sources(module.Info(), firstDirectory) })
 
-// A listedPackage is what go list says about a package.
-type listedPackage struct {
-	Dir                 string
-	Standard            bool
-	Module              *listedModule
-	GoFiles, EmbedFiles []string
-	IgnoredGoFiles      []string // for other platforms, or with cgo
-}
-
-type listedModule struct {
-	Path, Version string
-	Replace       *listedModule
-}
-
 // Sources returns a hash of the code of a program or test, without Go and Seedbed. It is the same on every platform.
 // The result is "" if the go command does not find that code from the directory.
 func Sources(info *debug.BuildInfo, directory string) string {
 	target, isTest := strings.CutSuffix(info.Path, ".test")
-	args := []string{"list", "-deps", fmt.Sprint("-test=", isTest), "-buildvcs=false",
-		"-json=Dir,Standard,Module,GoFiles,EmbedFiles,IgnoredGoFiles"}
-	for _, setting := range info.Settings {
-		if setting.Key == "-tags" {
-			args = append(args, "-tags="+setting.Value)
-		}
-	}
-	list := exec.Command("go", append(args, target)...)
-	list.Dir = directory
-	list.Env = append(slices.Clip(firstEnvironment), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0", "GOPROXY=off")
-	listed, err := list.Output()
+	list := gocmd.Go{Dir: directory, Env: firstEnvironment}.With("GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0", "GOPROXY=off")
+	args := append(module.TagsFlag(info), "-deps", fmt.Sprint("-test=", isTest), "-buildvcs=false", target)
+	packages, err := list.List(context.Background(), args...)
 	if err != nil {
 		return ""
 	}
 	sum := sha256.New()
-	for packages := json.NewDecoder(bytes.NewReader(listed)); packages.More(); {
-		var p listedPackage
-		if err := packages.Decode(&p); err != nil {
-			return ""
-		}
-		if err := p.describe(sum); err != nil {
+	for _, p := range packages {
+		if err := describe(sum, p); err != nil {
 			return ""
 		}
 	}
@@ -74,7 +48,7 @@ func Sources(info *debug.BuildInfo, directory string) string {
 }
 
 // describe writes what identifies the code of a package.
-func (p listedPackage) describe(out io.Writer) error {
+func describe(out io.Writer, p gocmd.Package) error {
 	if p.Standard || p.Module == nil || p.Module.Path == module.Path {
 		return nil
 	}

@@ -57,63 +57,41 @@ func (f *file) Read(p []byte) (int, error) {
 
 func (f *file) Close() error { return f.source.Close() }
 
-// refused are the beginnings of files that are no text, and what to do with them.
-var refused = []struct{ magic, advice string }{
-	{"PK\x03\x04", "it is a zip archive: unpack it"},
-	{"\x28\xb5\x2f\xfd", "it is compressed with zstd: unpack it, or use gzip"},
-	{"\xfd7zXZ\x00", "it is compressed with xz: unpack it, or use gzip"},
-	{"BZh91AY", "it is compressed with bzip2: unpack it, or use gzip"},
-	{"\xff\xfe\x00\x00", "it is UTF-32: save it as UTF-8"},
-	{"\x00\x00\xfe\xff", "it is UTF-32: save it as UTF-8"},
-	{"{\\rtf", "it is rich text: save it as plain text"},
-}
-
 // NewReader returns the text of a file as UTF-8, without a byte order mark. Applying it twice does no harm.
 func NewReader(source io.Reader) (io.Reader, error) {
-	const mostLayers = 2 // a download may compress a compressed file
-	for layers := 0; ; layers++ {
-		r := bufio.NewReaderSize(source, 64<<10)
-		head, err := r.Peek(8)
-		if err != nil && err != io.EOF {
-			return nil, err
-		}
-		for _, f := range refused {
-			if bytes.HasPrefix(head, []byte(f.magic)) {
-				return nil, errors.New(f.advice)
-			}
-		}
-		if !bytes.HasPrefix(head, []byte("\x1f\x8b")) {
-			return decode(r, head)
-		}
-		if layers == mostLayers {
-			return nil, errors.New("it is compressed several times: unpack it")
-		}
+	r := bufio.NewReaderSize(source, 64<<10)
+	if magic, _ := r.Peek(2); string(magic) == "\x1f\x8b" {
 		z, err := gzip.NewReader(r)
 		if err != nil {
 			return nil, damaged(err)
 		}
-		source = unzipped{z}
+		r = bufio.NewReaderSize(unzipped{z}, 64<<10)
 	}
-}
+	if _, err := r.Peek(4); err != nil && err != io.EOF {
+		return nil, err
+	}
+	head, _ := r.Peek(min(r.Buffered(), headLength)) // a terminal is not asked for more
 
-// decode recognizes UTF-16 also without a mark, since all formats begin with ASCII.
-func decode(r *bufio.Reader, head []byte) (io.Reader, error) {
-	const tarMagicAt = 257
-	switch ascii := func(i int) bool { return len(head) >= 4 && head[i] != 0 && head[i+2] != 0 }; {
+	// All formats begin with ASCII, so UTF-16 can be recognized without a mark.
+	ascii := func(low, high int) bool {
+		return len(head) >= 4 && head[low] != 0 && head[low+2] != 0 && head[high] == 0 && head[high+2] == 0
+	}
+	switch {
 	case bytes.HasPrefix(head, []byte("\xef\xbb\xbf")):
 		_, err := r.Discard(3)
 		return r, err
-	case bytes.HasPrefix(head, []byte("\xff\xfe")), ascii(0) && head[1] == 0 && head[3] == 0:
+	case bytes.HasPrefix(head, []byte("\xff\xfe")) && !bytes.HasPrefix(head[2:], []byte{0, 0}), ascii(0, 1):
 		return &utf16Reader{source: r, high: 1, line: 1}, nil
-	case bytes.HasPrefix(head, []byte("\xfe\xff")), ascii(1) && head[0] == 0 && head[2] == 0:
+	case bytes.HasPrefix(head, []byte("\xfe\xff")), ascii(1, 0):
 		return &utf16Reader{source: r, high: 0, line: 1}, nil
-	}
-	if all, _ := r.Peek(r.Buffered()); len(all) > tarMagicAt && bytes.HasPrefix(all[tarMagicAt:], []byte("ustar")) &&
-		all[tarMagicAt-1] == 0 {
-		return nil, errors.New("it is a tar archive: unpack it")
+	case bytes.Contains(head, []byte{0}):
+		return nil, errors.New("it is no text: if it is an archive, unpack it, and otherwise save it as UTF-8")
 	}
 	return r, nil
 }
+
+// headLength is enough to find a zero byte in an archive. Tar begins with a name of up to 100 bytes.
+const headLength = 128
 
 // unzipped keeps a file that is cut off from looking like the end of a text.
 type unzipped struct{ *gzip.Reader }

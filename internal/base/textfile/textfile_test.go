@@ -30,7 +30,7 @@ func wide(order binary.AppendByteOrder, text string) string {
 func TestAllWaysToSaveAText(t *testing.T) {
 	for _, text := range []string{"[]", "{\"é\": \"𝄞\ufeff\"}\r\n", strings.Repeat("[\"long é\"]\n", 10000)} {
 		for name, saved := range map[string]string{
-			"plain": text, "mark": "\ufeff" + text, "gzip": zipped(text), "gzip twice": zipped(zipped(text)),
+			"plain": text, "mark": "\ufeff" + text, "gzip": zipped(text),
 			"two members":   zipped(text[:1]) + zipped(text[1:]),
 			"little-endian": wide(binary.LittleEndian, "\ufeff"+text), "big-endian": wide(binary.BigEndian, "\ufeff"+text),
 			"without a mark": wide(binary.LittleEndian, text), "big-endian without": wide(binary.BigEndian, text),
@@ -53,10 +53,10 @@ func TestFilesThatAreNoText(t *testing.T) {
 		"cut off":                     long[:len(long)-12],
 		"damaged":                     zipped("text")[:20] + "\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00",
 		"longer than 1999 bytes":      long,
-		"several times":               zipped(zipped(long)),
-		"zip archive":                 "PK\x03\x04....",
-		"tar archive":                 zipped("history.edn" + strings.Repeat("\x00", 246) + "ustar\x00"),
-		"UTF-32":                      "\xff\xfe\x00\x00[\x00\x00\x00",
+		"is no text":                  zipped(long),
+		"an archive":                  "PK\x03\x04\x14\x00..",
+		"unpack it":                   zipped("history.edn" + strings.Repeat("\x00", 246) + "ustar\x00"),
+		"save it as UTF-8":            "\xff\xfe\x00\x00[\x00\x00\x00",
 		"line 2: the file begins as":  wide(binary.LittleEndian, "\ufeff[\n") + "]",
 		"line 1: the file begins as ": "\xff\xfe[\x00\x00\xd8]\x00",
 	} {

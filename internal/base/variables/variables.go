@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 )
 
@@ -56,7 +57,7 @@ func meantVariable(name string) (meant string) {
 	for _, v := range userVariables {
 		full := variablePrefix + v
 		allowed := 1 + len(v)/6 // among short names, two letters make another word: FOR and PORT
-		d := editDistance(name, full)
+		d := prose.EditDistance(name, full)
 		sameLetters := slices.Equal(sorted.From(slices.Values([]byte(name))),
 			sorted.From(slices.Values([]byte(full))))
 		if d == 2 && sameLetters {
@@ -75,24 +76,4 @@ func meantVariable(name string) (meant string) {
 		}
 	}
 	return meant
-}
-
-// editDistance returns the Levenshtein distance in bytes. The library that package cli uses is not imported here,
-// because modules that use simtest do not have it in their go.sum, and would stop compiling.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			if a[i] != b[j] {
-				diagonal++
-			}
-			diagonal, row[j+1] = row[j+1], min(diagonal, row[j+1]+1, row[j]+1)
-		}
-	}
-	return row[len(b)]
 }

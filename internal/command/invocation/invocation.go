@@ -9,6 +9,7 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/shell"
 )
 
@@ -42,12 +43,8 @@ func goRunTarget(info *debug.BuildInfo) string {
 		return info.Path
 	}
 	dir, _ := os.Getwd()
-	text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-	for err != nil && dir != filepath.Dir(dir) {
-		dir = filepath.Dir(dir)
-		text, err = os.ReadFile(filepath.Join(dir, "go.mod"))
-	}
-	if strings.Contains(string(text), info.Main.Path+" "+info.Main.Version) {
+	_, goMod := gocmd.FindModule(dir)
+	if strings.Contains(string(goMod), info.Main.Path+" "+info.Main.Version) {
 		return info.Path
 	}
 	return info.Path + "@" + info.Main.Version

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A sample is a fixed set of runs.
@@ -44,10 +46,10 @@ type command struct{ mainPackage string }
 
 func (c command) run(ctx context.Context, scratch string) (lines []string, err error) {
 	program := filepath.Join(scratch, "seedbed")
-	output, err := exec.CommandContext(ctx, "go", "build", "-o", program, c.mainPackage).CombinedOutput()
-	if err != nil {
-		return nil, fmt.Errorf("go build %s: %w\n%s", c.mainPackage, err, output)
+	if _, err := (gocmd.Go{}).Output(ctx, "build", "-o", program, c.mainPackage); err != nil {
+		return nil, err
 	}
+
 	var scenarios []struct{ ID string }
 	if err := decodeOutput(ctx, program, "list scenarios", &scenarios); err != nil {
 		return nil, err
@@ -133,9 +135,7 @@ func (t tests) runPackage(ctx context.Context, path, file string) (hashes string
 		environment = append(environment, "CGO_ENABLED=0") // the same build with or without a C compiler
 	}
 	arguments := slices.Concat(subcommand, []string{"-count=1", "-run", "^(" + t.pattern + ")$", path})
-	cmd := exec.CommandContext(ctx, "go", arguments...)
-	cmd.Dir = t.dir
-	cmd.Env = environment
+	cmd := gocmd.Go{Dir: t.dir, Env: environment}.Command(ctx, arguments...)
 	if output, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%v in %s: %w\n%s", cmd.Args, t.dir, err, output)
 	}

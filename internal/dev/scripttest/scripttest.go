@@ -13,12 +13,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/gotooltest"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/dev/slow"
 )
 
@@ -35,12 +35,8 @@ func Run(t *testing.T, files []string, variables ...string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	goCache, err := exec.Command("go", "env", "GOCACHE").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	modules, err := exec.Command("go", "env", "GOMODCACHE").Output()
-	if err != nil {
+	var caches struct{ GOCACHE, GOMODCACHE string }
+	if err := (gocmd.Go{}).JSON(t.Context(), &caches, "env", "-json", "GOCACHE", "GOMODCACHE"); err != nil {
 		t.Fatal(err)
 	}
 	userCache, _ := os.UserCacheDir()
@@ -49,10 +45,10 @@ func Run(t *testing.T, files []string, variables ...string) {
 		UpdateScripts: os.Getenv("SCRIPT_UPDATE") != "",
 		Setup: func(env *testscript.Env) error {
 			env.Vars = append(env.Vars, variables...)
-			env.Setenv("SEEDBED", program)                                 // vet runs the go command, which runs seedbed
-			env.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))      // for scripts that run the go command
-			env.Setenv("USER_CACHE", userCache)                            // with another one, programs would compile the standard library again
-			env.Setenv("USER_MODULES", strings.TrimSpace(string(modules))) // the GOMODCACHE for scripts that import Seedbed
+			env.Setenv("SEEDBED", program)                // vet runs the go command, which runs seedbed
+			env.Setenv("GOCACHE", caches.GOCACHE)         // for scripts that run the go command
+			env.Setenv("USER_CACHE", userCache)           // with another one, programs would compile the standard library again
+			env.Setenv("USER_MODULES", caches.GOMODCACHE) // the GOMODCACHE for scripts that import Seedbed
 			env.Setenv("GOTOOLCHAIN", "local")
 			// With other flags than the go command around them, scripts would compile everything again.
 			env.Setenv("GOFLAGS", os.Getenv("GOFLAGS"))

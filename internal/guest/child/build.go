@@ -199,11 +199,6 @@ func newBuilder(ctx context.Context, directory string) (b *builder, err error) {
 	return b, err
 }
 
-// run runs the go command without the overlay, and returns its output.
-func (b *builder) run(directory string, args ...string) (string, error) {
-	return b.In(directory).Go(b.ctx, args...)
-}
-
 // executableName returns the last element of an import path that is no major version.
 func executableName(importPath string) string {
 	if dir, name := path.Split(importPath); dir != "" && regexp.MustCompile(`^v\d+$`).MatchString(name) {
@@ -224,7 +219,7 @@ func (b *builder) testFlags(binary *Binary) (flags []string, err error) {
 	if patterns, directory := machine.CoverPatterns(); patterns != nil {
 		for i, pattern := range patterns {
 			if pattern == "." || strings.HasPrefix(pattern, "./") || strings.HasPrefix(pattern, "..") {
-				listed, err := b.run(directory, "list", "-e", "-find", pattern) // the build runs in another directory
+				listed, err := b.Go().In(directory).Output(b.ctx, "list", "-e", "-find", pattern) // the build runs elsewhere
 				if err != nil {
 					return nil, err
 				}

@@ -77,7 +77,7 @@ func (b *builder) againstC(key buildKey) string {
 	if runtime.GOARCH != "amd64" {
 		return "C code runs only on linux/amd64"
 	}
-	enabled, _ := b.run(b.Dir, "env", "CGO_ENABLED") // if this fails, so does the build
+	enabled, _ := b.Go().Output(b.ctx, "env", "CGO_ENABLED") // if this fails, so does the build
 	if enabled == "0" {
 		return "CGO_ENABLED is 0, or no C compiler is installed"
 	}

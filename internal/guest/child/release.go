@@ -16,7 +16,7 @@ func (b *builder) useRelease(target, version, givenDirectory string) (err error)
 	}
 	b.Env = append(b.Env, releases.Settings()...)
 	cache := releases.Cache{
-		Dir: b.Toolchain.Cache, GoVersion: b.Toolchain.Version, Go: b.run, HostDir: firstSetting(variables.HostDir),
+		Dir: b.Toolchain.Cache, GoVersion: b.Toolchain.Version, Go: b.Go(), HostDir: firstSetting(variables.HostDir),
 	}
 	b.Dir, err = cache.Module(b.ctx, releases.Package{Path: target, Version: version})
 	return err

@@ -62,7 +62,7 @@ func TestReleaseIsBuiltAsItsOwnMainModule(t *testing.T) {
 		return b, b.useRelease(target, "v1.0.0", "")
 	}
 	b, err := use("app.example/server/cmd")
-	defer b.run(modules, "clean", "-modcache") // its files are read-only
+	defer b.Go().In(modules).Output(b.ctx, "clean", "-modcache") // its files are read-only
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestReleaseIsBuiltAsItsOwnMainModule(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	listed, err := b.run(b.Dir, "list", "-deps", "-f={{.Module}} {{.DefaultGODEBUG}}", "app.example/server/cmd")
+	listed, err := b.Go().Output(b.ctx, "list", "-deps", "-f={{.Module}} {{.DefaultGODEBUG}}", "app.example/server/cmd")
 	for _, want := range []string{"gone.example/a v0.0.0 => fork.example/a v1.0.0", "panicnil=1", "randseednop=0"} {
 		if err != nil || !strings.Contains(listed, want) {
 			t.Errorf("got %v, and no %q in:\n%s", err, want, listed)

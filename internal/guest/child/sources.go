@@ -5,33 +5,18 @@ package child
 import (
 	"cmp"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/assertion"
 	"seedbed.example/internal/guest/gobuild"
 )
-
-// A listedPackage is what go list says about a package of a program.
-type listedPackage struct {
-	Name, ImportPath, Dir string
-	DepOnly, Standard     bool
-	Module                *listedModule
-
-	// The build may have another setting of cgo than the list, and then other files.
-	GoFiles, CgoFiles, IgnoredGoFiles, SFiles, CFiles, CXXFiles, HFiles, EmbedFiles []string
-}
-
-type listedModule struct {
-	Sum     string
-	Replace *listedModule
-}
 
 // sources are what a main package is built from.
 type sources struct {
@@ -43,22 +28,16 @@ type sources struct {
 // readSources lists the packages of a program.
 func (b *builder) readSources() (s sources, err error) {
 	target, tags := b.target, b.tags
-	const fields = "-json=Name,ImportPath,Dir,DepOnly,Standard,Module," +
-		"GoFiles,CgoFiles,IgnoredGoFiles,SFiles,CFiles,CXXFiles,HFiles,EmbedFiles"
-	listed, err := b.With("CGO_ENABLED=1").Go(b.ctx, "list", "-deps", "-tags="+tags, fields, target)
+	listed, err := b.With("CGO_ENABLED=1").List(b.ctx, "-deps", "-tags="+tags, target)
 	if err != nil {
-		listed, err = b.With("CGO_ENABLED=0").Go(b.ctx, "list", "-deps", "-tags="+tags, fields, target)
+		listed, err = b.With("CGO_ENABLED=0").List(b.ctx, "-deps", "-tags="+tags, target)
 	}
 	if err != nil {
 		return s, err
 	}
-	var named []listedPackage
+	var named []gocmd.Package
 	sum := sha256.New()
-	for packages := json.NewDecoder(strings.NewReader(listed)); packages.More(); {
-		var p listedPackage
-		if err := packages.Decode(&p); err != nil {
-			return s, fmt.Errorf("go list %s: %w", target, err)
-		}
+	for _, p := range listed {
 		if !p.DepOnly {
 			named = append(named, p)
 		}
@@ -69,6 +48,7 @@ func (b *builder) readSources() (s sources, err error) {
 		if p.Standard || p.Module != nil && cmp.Or(p.Module.Replace, p.Module).Sum != "" {
 			continue
 		}
+		// The build may have another setting of cgo than the list, and then other files.
 		files := slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.SFiles, p.CFiles, p.CXXFiles, p.HFiles, p.EmbedFiles)
 		files = slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") })
 		for _, name := range sorted.From(slices.Values(files)) {

@@ -1,19 +1,17 @@
 package container
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/module"
 )
 
@@ -39,19 +37,9 @@ func (p *project) addCheckouts(ctx context.Context, given, args []string) error 
 
 // listTests returns the test files of each package whose tests import package sim.
 func listTests(ctx context.Context, args []string) (packages [][]string) {
-	list := exec.CommandContext(ctx, "go", "list", "-e", "-json=Dir,TestGoFiles,XTestGoFiles,TestImports,XTestImports")
-	list.Args = slices.Concat(list.Args, selectFlags(args, "tags", "mod", "modfile"), []string{"work"})
-	list.Env = append(os.Environ(), "GOOS=linux")
-	text, _ := list.Output() // what is wrong with the module is for go test to say
-	listed := json.NewDecoder(bytes.NewReader(text))
-	for {
-		var p struct {
-			Dir                                                  string
-			TestGoFiles, XTestGoFiles, TestImports, XTestImports []string
-		}
-		if err := listed.Decode(&p); err != nil {
-			return packages
-		}
+	list := append(goflags.Select(args, "tags", "mod", "modfile"), "-e", "work")
+	listed, _ := gocmd.Go{}.With("GOOS=linux").List(ctx, list...) // what is wrong with the module is for go test to say
+	for _, p := range listed {
 		if !slices.Contains(slices.Concat(p.TestImports, p.XTestImports), module.Path+"/sim") {
 			continue
 		}
@@ -61,6 +49,7 @@ func listTests(ctx context.Context, args []string) (packages [][]string) {
 		}
 		packages = append(packages, files)
 	}
+	return packages
 }
 
 // parseAll leaves out the files that have errors.

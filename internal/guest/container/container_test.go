@@ -259,7 +259,7 @@ func TestArgumentsAndVariables(t *testing.T) {
 		"SEEDBED_SEED": "3", "SEEDBED_POSTGRES": "", "PASSWORD": "", "ZONE": "a", "SIZE": "2",
 		"SEEDBED_TRACE": place + "/traces/new/t",
 		"SEEDBED_SET":   "keys=1 faults=" + place + "/plans/a",
-		"GOFLAGS":       "-buildvcs=false '-tags=a b'",
+		"GOFLAGS":       `-buildvcs=false "-tags=a b"`,
 	} {
 		if variables[name] != want {
 			t.Errorf("%s is %q, want %q", name, variables[name], want)

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/testflags"
 )
 
 // Options are the flags of the command simtest that are about the container.
@@ -23,7 +23,7 @@ type Options struct {
 // TakeFlags removes those flags from the arguments of go test, which runs in the current directory. The options are
 // nil if there is none of them.
 func TakeFlags(ctx context.Context, args []string) (o *Options, rest []string, err error) {
-	return takeFlags(args, testflags.Among(ctx, args, "container", "container-image", "container-env", "container-dir"))
+	return takeFlags(args, gocmd.TestFlags(ctx, args, "container", "container-image", "container-env", "container-dir"))
 }
 
 func takeFlags(args, ofTests []string) (o *Options, rest []string, err error) {

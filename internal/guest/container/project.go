@@ -2,18 +2,17 @@ package container
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/goflags"
 )
 
@@ -35,7 +34,7 @@ func readProject(ctx context.Context, args []string) (_ *project, err error) {
 		return nil, err
 	}
 	names := append([]string{"GOMOD", "GOWORK", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS"}, strings.Fields(goSettings)...)
-	if err := askGo(ctx, &p.goEnv, append([]string{"env", "-json"}, names...)...); err != nil {
+	if err := (gocmd.Go{}).JSON(ctx, &p.goEnv, append([]string{"env", "-json"}, names...)...); err != nil {
 		return nil, err
 	}
 	p.goVersion = regexp.MustCompile(`^go1\.\d+(\.|rc)\d+`).FindString(p.goEnv["GOVERSION"])
@@ -97,14 +96,11 @@ func (p *project) addModule(ctx context.Context, dir string) error {
 		return nil
 	}
 	p.others = append(p.others, dir)
-	var env struct{ GOWORK string }
-	if err := askGo(ctx, &env, "env", "-C", dir, "-json", "GOWORK"); err != nil {
+	work, err := gocmd.Go{Dir: dir}.Output(ctx, "env", "GOWORK")
+	if err != nil || !filepath.IsAbs(work) {
 		return err
 	}
-	if !filepath.IsAbs(env.GOWORK) {
-		return nil
-	}
-	return p.addModuleFile(ctx, "work", env.GOWORK, filepath.Dir(env.GOWORK))
+	return p.addModuleFile(ctx, "work", work, filepath.Dir(work))
 }
 
 // addModuleFile adds the directories that a file names relative to root. Its kind is "mod" or "work".
@@ -114,13 +110,8 @@ func (p *project) addModuleFile(ctx context.Context, kind, file, root string) er
 	}
 	p.moduleFiles = append(p.moduleFiles, file)
 	p.mounts.add(root)
-	var parsed struct {
-		Use     []struct{ DiskPath string }
-		Replace []struct {
-			New struct{ Path, Version string }
-		}
-	}
-	if err := askGo(ctx, &parsed, kind, "edit", "-json", file); err != nil {
+	var parsed gocmd.ModFile
+	if err := (gocmd.Go{}).JSON(ctx, &parsed, kind, "edit", "-json", file); err != nil {
 		return err
 	}
 	var named []string
@@ -178,27 +169,14 @@ func replacePaths(text string, renamed map[string]string) string {
 // download fetches the modules that the tests need, since only the host has the credentials for private ones. It
 // returns the packages that the tests import.
 func (p *project) download(ctx context.Context, args []string) (imported []string) {
+	linux := gocmd.Go{Log: os.Stderr}.With("GOOS=linux")
 	for _, dir := range p.others {
-		programs := exec.CommandContext(ctx, "go", "list", "-C", dir, "-e", "-deps", "./...")
-		programs.Env, programs.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr
-		programs.Run() // an error matters only if a test builds a program there, and then that test reports it
+		// An error matters only if a test builds a program there, and then that test reports it.
+		_, _ = linux.Output(ctx, "list", "-C", dir, "-e", "-deps", "./...")
 	}
-	list := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test", "-f={{.ImportPath}}")
-	list.Args = slices.Concat(list.Args, selectFlags(args, "tags", "mod", "modfile"), []string{"work", "tool"})
-	list.Env, list.Stderr = append(os.Environ(), "GOOS=linux"), os.Stderr
-	text, _ := list.Output() // what is wrong with the module is for go test to say
-	return strings.Fields(string(text))
-}
-
-// selectFlags returns the flags with some names, each as -name=value.
-func selectFlags(args []string, names ...string) (flags []string) {
-	for _, name := range names {
-		values, _ := goflags.Take(args, name)
-		for _, value := range values {
-			flags = append(flags, "-"+name+"="+value)
-		}
-	}
-	return flags
+	list := slices.Concat([]string{"list", "-e", "-deps", "-test", "-f={{.ImportPath}}"}, goflags.Select(args, "tags", "mod", "modfile"))
+	text, _ := linux.Output(ctx, append(list, "work", "tool")...) // what is wrong with the module is for go test to say
+	return strings.Fields(text)
 }
 
 func absolute(dir, name string) string {
@@ -206,13 +184,4 @@ func absolute(dir, name string) string {
 		return name
 	}
 	return filepath.Join(dir, name)
-}
-
-// askGo runs a go command that prints JSON.
-func askGo(ctx context.Context, result any, args ...string) error {
-	text, err := output(exec.CommandContext(ctx, "go", args...))
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(text, result)
 }

@@ -4,12 +4,10 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/guest/releases"
 )
 
@@ -50,8 +48,10 @@ func (p *project) startFetcher(ctx context.Context, failed func()) (*fetcher, er
 	}
 
 	ctx, f.cancel = context.WithCancel(ctx)
-	cache := releases.Cache{Dir: cacheDir, GoVersion: p.goEnv["GOVERSION"]}
-	cache.Go = func(dir string, args ...string) (string, error) { return p.goForRelease(ctx, dir, args) }
+	// Outside of the project, the go command in the PATH may be an older one.
+	goCommand := gocmd.Go{Program: filepath.Join(p.goEnv["GOROOT"], "bin", "go")}
+	cache := releases.Cache{Dir: cacheDir, GoVersion: p.goEnv["GOVERSION"], Go: goCommand}
+	cache.Downloading = func(p releases.Package) { fmt.Fprintln(os.Stderr, "simtest: downloading", p) }
 	go func() {
 		err := cache.Serve(ctx, requests)
 		if err != nil {
@@ -70,18 +70,4 @@ func (f *fetcher) stop() error {
 		return fmt.Errorf("downloading released programs for the container: %w", err)
 	}
 	return nil
-}
-
-// goForRelease runs the go command in the module of a release.
-func (p *project) goForRelease(ctx context.Context, dir string, args []string) (string, error) {
-	if args[0] == "get" { // which can take minutes
-		fmt.Fprintln(os.Stderr, "simtest: downloading", args[1])
-	}
-	// Outside of the project, the go command in the PATH may be an older one.
-	cmd := exec.CommandContext(ctx, filepath.Join(p.goEnv["GOROOT"], "bin", "go"), args...)
-	cmd.Args[0] = "go" // for errors
-	cmd.Dir = dir
-	cmd.Env = slices.Concat(cmd.Environ(), releases.Settings())
-	text, err := output(cmd)
-	return strings.TrimSpace(string(text)), err
 }

@@ -1,13 +1,13 @@
 package container
 
 import (
+	"context"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/guest/releases"
 )
 
@@ -41,21 +41,14 @@ func hostWithProxy(t *testing.T) *project {
 }
 
 func cleanModuleCache(t *testing.T) {
-	if _, err := output(exec.Command("go", "clean", "-modcache")); err != nil {
+	if _, err := (gocmd.Go{}).Output(context.Background(), "clean", "-modcache"); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // cacheOfContainer returns one whose go command shares the module cache, and has some further settings.
 func cacheOfContainer(t *testing.T, settings ...string) releases.Cache {
-	run := func(dir string, args ...string) (string, error) {
-		cmd := exec.Command("go", args...)
-		cmd.Dir = dir
-		cmd.Env = slices.Concat(cmd.Environ(), releases.Settings(), settings)
-		text, err := output(cmd)
-		return strings.TrimSpace(string(text)), err
-	}
-	return releases.Cache{Dir: t.TempDir(), Go: run}
+	return releases.Cache{Dir: t.TempDir(), Go: gocmd.Go{}.With(settings...)}
 }
 
 // listRelease lists the packages of a program, as a test does during one run of a container.
@@ -72,7 +65,7 @@ func listRelease(t *testing.T, host *project, inside releases.Cache, version str
 	if moduleErr != nil {
 		return "", moduleErr
 	}
-	return inside.Go(dir, "list", "-deps", "private.example/shop")
+	return inside.Go.With(releases.Settings()...).In(dir).Output(t.Context(), "list", "-deps", "private.example/shop")
 }
 
 func TestHostFetchesReleases(t *testing.T) {

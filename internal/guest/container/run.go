@@ -18,6 +18,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/shell"
@@ -107,7 +108,7 @@ func run(ctx context.Context, o *Options, args []string) (err error) {
 		return err
 	}
 	volumes = append(volumes, "--volume", fetcher.dir+":"+requestsMount)
-	inside := []string{"--entrypoint", "/bin/sh", image, "-c", script(selectFlags(args, "mod", "modfile")), "simtest"}
+	inside := []string{"--entrypoint", "/bin/sh", image, "-c", script(goflags.Select(args, "mod", "modfile")), "simtest"}
 	cmd.Args = slices.Concat(cmd.Args, volumes, inside, args)
 	return attach(cmd, p.mounts)
 }

@@ -65,7 +65,8 @@ func (p *project) variables(environment, asked []string) map[string]string {
 	// Git refuses a repository that seems to be another user's, or whose main work tree is not there.
 	values["GOFLAGS"] = "-buildvcs=false"
 	for _, flag := range p.arguments(goflags.Words(p.goEnv["GOFLAGS"])) {
-		values["GOFLAGS"] += " " + goWord(flag)
+		word, _ := goflags.Quote(flag) // it comes from GOFLAGS, so it can be quoted
+		values["GOFLAGS"] += " " + word
 	}
 	for _, setting := range environment {
 		name, value, _ := strings.Cut(setting, "=")
@@ -99,15 +100,4 @@ func (p *project) fileOfTest(name string) string {
 		return p.mounts.addPath(name)
 	}
 	return filepath.ToSlash(name)
-}
-
-// goWord quotes a flag for GOFLAGS.
-func goWord(flag string) string {
-	switch {
-	case !strings.ContainsAny(flag, " \t"):
-		return flag
-	case strings.Contains(flag, "'"):
-		return `"` + flag + `"`
-	}
-	return "'" + flag + "'"
 }

@@ -2,10 +2,10 @@ package gobuild
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
@@ -16,6 +16,7 @@ import (
 
 	"seedbed.example/internal/base/cachedir"
 	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -33,12 +34,6 @@ type Target struct {
 	Test     bool     // it is the test of the package
 	Packages []string // one, or its files
 	Flags    []string
-}
-
-// In returns the builder for another directory.
-func (b Builder) In(dir string) Builder {
-	b.Dir = dir
-	return b
 }
 
 // With returns the builder with further variables.
@@ -98,26 +93,10 @@ func (b Builder) BuildAs(ctx context.Context, t Target, path string) error {
 	if t.Test {
 		verb, args = "test", slices.Concat([]string{"-c", "-vet=off"}, args)
 	}
-	what := verb + " " + strings.Join(t.Packages, " ")
-	output, err := b.run(b.Toolchain.Command(ctx, verb, args...), what, t.About)
-	if err == nil && strings.Contains(output, "[no test files]") { // which leaves an older binary in its place
-		return fmt.Errorf("go %s in %s: no tests\n%s", what, b.Dir, output)
-	}
-	return err
-}
-
-// Go runs the go command without the changed runtime, and returns its standard output.
-func (b Builder) Go(ctx context.Context, args ...string) (string, error) {
-	cmd := b.Toolchain.Command(ctx, args[0])
-	cmd.Args = append(cmd.Args[:1], args...)
-	return b.run(cmd, args[0], args[0])
-}
-
-func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
-	var output, problems strings.Builder
-	cmd.Dir = b.Dir
-	cmd.Env = slices.Concat(cmd.Env, b.Env, []string{"PWD=" + b.Dir})
-	cmd.Stdout, cmd.Stderr = &output, &problems
+	what := fmt.Sprintf("go %s %s in %s", verb, strings.Join(t.Packages, " "), b.Dir)
+	var output strings.Builder
+	cmd := b.Go().Command(ctx, slices.Concat([]string{verb, "-overlay=" + b.Toolchain.Overlay}, args)...)
+	cmd.Stdout, cmd.Stderr = &output, &output
 
 	// A build must not outlive a test that is killed. The signal comes when the thread ends that has started it.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
@@ -126,26 +105,42 @@ func (b Builder) run(cmd *exec.Cmd, what, about string) (string, error) {
 
 	err := cmd.Start()
 	if err == nil {
-		err = overlay.WaitWithProgress(cmd, console.Real(os.Stderr), about)
+		err = overlay.WaitWithProgress(cmd, console.Real(os.Stderr), t.About)
+	}
+	if err == nil && strings.Contains(output.String(), "[no test files]") { // which leaves an older binary in its place
+		err = errors.New("no tests")
 	}
 	if err != nil {
-		return "", fmt.Errorf("go %s in %s: %w\n%s", what, b.Dir, err, withRemedy(strings.TrimSpace(problems.String())))
+		return withRemedy(fmt.Errorf("%s: %w\n%s", what, err, strings.TrimSpace(output.String())))
 	}
-	return strings.TrimSpace(output.String()), nil
+	return nil
+}
+
+// Go returns the go command without the changed runtime.
+func (b Builder) Go() gocmd.Go { return b.Toolchain.Go().With(b.Env...).In(b.Dir) }
+
+// List runs go list with further flags and patterns.
+func (b Builder) List(ctx context.Context, args ...string) ([]gocmd.Package, error) {
+	packages, err := b.Go().List(ctx, args...)
+	if err != nil {
+		return nil, withRemedy(err)
+	}
+	return packages, nil
 }
 
 // notInModule matches what the go command says about a directory that its module does not have.
 var notInModule = regexp.MustCompile(`directory not found|outside main module|modules listed in go\.work`)
 
 // withRemedy adds to the complaint of the go command what to do, if that is not obvious.
-func withRemedy(complaint string) string {
+func withRemedy(err error) error {
+	complaint := err.Error()
 	if strings.Contains(complaint, "no matching files found") || strings.Contains(complaint, "no embeddable files") {
-		return complaint + "\nThe program embeds files that another tool generates, such as a user interface. Look for a build " +
-			"tag that leaves them out, or generate them in a checkout and name that in Command.Dir."
+		return fmt.Errorf("%w\nThe program embeds files that another tool generates, such as a user interface. Look for a build "+
+			"tag that leaves them out, or generate them in a checkout and name that in Command.Dir", err)
 	}
 	if notInModule.MatchString(complaint) {
-		return complaint + "\nFor a program of another module, name that module in Command.Dir, " +
-			`as in sim.Command{Dir: "..", Package: "./cmd/server"}.`
+		return fmt.Errorf("%w\nFor a program of another module, name that module in Command.Dir, "+
+			`as in sim.Command{Dir: "..", Package: "./cmd/server"}`, err)
 	}
-	return complaint
+	return err
 }

@@ -1,13 +1,13 @@
 package gobuild
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/testinputs"
@@ -26,23 +26,19 @@ func (b Builder) Inputs(ctx context.Context, t Target) ([]string, error) {
 	if !testinputs.Wanted() {
 		return nil, nil
 	}
-	args := []string{"list", "-deps", fmt.Sprint("-test=", t.Test), "-json=" + inputFields}
+	args := []string{"-deps", fmt.Sprint("-test=", t.Test)}
 	for _, flag := range t.Flags {
 		if slices.Contains([]string{"tags", "race", "mod", "modfile"}, goflags.Name(flag)) { // which select files
 			args = append(args, flag)
 		}
 	}
-	listed, err := b.Go(ctx, append(args, t.Packages...)...)
+	packages, err := b.Go().List(ctx, append(args, t.Packages...)...)
 	if err != nil {
 		return nil, err
 	}
 	var paths []string
-	for packages := json.NewDecoder(strings.NewReader(listed)); packages.More(); {
-		var p inputPackage
-		if err := packages.Decode(&p); err != nil {
-			return nil, fmt.Errorf("go list %s: %w", t.About, err)
-		}
-		paths = append(paths, p.inputs()...)
+	for _, p := range packages {
+		paths = append(paths, inputsOf(p)...)
 	}
 	for dir := b.Dir; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		paths = append(paths, filepath.Join(dir, "go.mod"), filepath.Join(dir, "go.work"))
@@ -51,25 +47,15 @@ func (b Builder) Inputs(ctx context.Context, t Target) ([]string, error) {
 	return slices.Compact(paths), nil
 }
 
-const inputFields = "Dir,Standard,Module,GoFiles,CgoFiles,IgnoredGoFiles,SFiles,CFiles,CXXFiles,HFiles,SysoFiles,EmbedFiles"
-
-// An inputPackage is what go list prints for these fields.
-type inputPackage struct {
-	Dir      string
-	Standard bool
-	Module   struct{ Dir, GoMod, Sum string }
-
-	GoFiles, CgoFiles, IgnoredGoFiles, SFiles, CFiles, CXXFiles, HFiles, SysoFiles, EmbedFiles []string
-}
-
-func (p *inputPackage) inputs() (paths []string) {
-	inModuleCache := p.Module.Sum != "" && p.Module.Dir != "" // a vendored module has no directory
+func inputsOf(p gocmd.Package) (paths []string) {
+	m := cmp.Or(p.Module, new(gocmd.Module))
+	inModuleCache := m.Sum != "" && m.Dir != "" // a vendored module has no directory
 	if p.Standard || inModuleCache {
 		return nil
 	}
 	paths = append(paths, p.Dir)
-	if p.Module.GoMod != "" {
-		paths = append(paths, p.Module.GoMod)
+	if m.GoMod != "" {
+		paths = append(paths, m.GoMod)
 	}
 	files := slices.Concat(p.GoFiles, p.CgoFiles, p.IgnoredGoFiles, p.SFiles, p.CFiles, p.CXXFiles, p.HFiles,
 		p.SysoFiles, p.EmbedFiles)

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 )
 
 // This file makes sure that the overlay has had its effect. The go command says nothing if it replaces no file, and
@@ -43,14 +42,12 @@ func CheckBinary(path string) error {
 // CheckApplies returns an error unless [Toolchain.Command] compiles the patched runtime. It is for go test, which runs its
 // binaries before anybody else can look at them.
 func (t *Toolchain) CheckApplies(ctx context.Context) error {
-	list := t.Command(ctx, "list", "-find", `-f={{join .GoFiles " "}}`, "runtime")
 	// What is wrong with the user's module or flags is for go test to say.
-	list.Env = append(list.Env, "GO111MODULE=off", "GOFLAGS=-e")
-	output, err := list.CombinedOutput()
+	listed, err := t.Go().With("GO111MODULE=off", "GOFLAGS=-e").List(ctx, "-overlay="+t.Overlay, "-find", "runtime")
 	if err != nil {
-		return fmt.Errorf("go list runtime: %w\n%s", err, output)
+		return err
 	}
-	if !slices.Contains(strings.Fields(string(output)), "seedbed.go") {
+	if len(listed) == 0 || !slices.Contains(listed[0].GoFiles, "seedbed.go") {
 		return fmt.Errorf("the tests would be built without Seedbed's patched Go runtime for %s. %s", t.Root, unpatchedAdvice)
 	}
 	return nil

@@ -2,8 +2,6 @@ package overlay
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,6 +11,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // The supported versions of Go.
@@ -71,9 +70,12 @@ func prepare(ctx context.Context, dir string, env []string, onlyMachines bool) (
 // Command returns a go command that builds with the overlay. The flags and arguments follow the
 // subcommand.
 func (t *Toolchain) Command(ctx context.Context, subcommand string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, filepath.Join(t.Root, "bin", "go"), append([]string{subcommand, "-overlay=" + t.Overlay}, args...)...)
-	cmd.Env = slices.Concat(t.environment, t.Env)
-	return cmd
+	return t.Go().Command(ctx, append([]string{subcommand, "-overlay=" + t.Overlay}, args...)...)
+}
+
+// Go returns the go command of the toolchain, without the overlay.
+func (t *Toolchain) Go() gocmd.Go {
+	return gocmd.Go{Program: filepath.Join(t.Root, "bin", "go"), Env: slices.Concat(t.environment, t.Env)}
 }
 
 // find returns the toolchain that the go command uses in dir. Links to toolchains that the
@@ -83,19 +85,10 @@ func find(ctx context.Context, dir, cache string, e environment) (*Toolchain, er
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, program, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOARCH")
-	cmd.Dir, cmd.Env = dir, e
-	output, err := cmd.Output()
-	if err != nil {
-		var exit *exec.ExitError
-		if errors.As(err, &exit) {
-			return nil, fmt.Errorf("go env: %s", strings.TrimSpace(string(exit.Stderr)))
-		}
-		return nil, err
-	}
 	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS, GOARCH string }
-	if err := json.Unmarshal(output, &env); err != nil {
-		return nil, fmt.Errorf("go env: %w", err)
+	found := gocmd.Go{Program: program, Dir: dir, Env: e}
+	if err := found.JSON(ctx, &env, "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS", "GOARCH"); err != nil {
+		return nil, err
 	}
 	t := &Toolchain{Root: env.GOROOT, Version: env.GOVERSION, Flags: env.GOFLAGS, environment: e}
 	if _, err := fmt.Sscanf(env.GOVERSION, "go1.%d", &t.Minor); err != nil || t.Minor < oldest || t.Minor > newest {

@@ -2,25 +2,16 @@ package releases
 
 import (
 	"fmt"
-	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
-// A moduleFile has the directives of a go.mod file that count only in the main module, which for the users of a release
-// is the released one.
-type moduleFile struct {
-	Go      string
-	GoDebug []struct{ Key, Value string }
-	Exclude []moduleVersion
-	Replace []struct{ Old, New moduleVersion }
-}
-
-type moduleVersion struct{ Path, Version string }
-
-func (m moduleVersion) String() string { return strings.TrimSuffix(m.Path+"@"+m.Version, "@") }
+// This file copies the directives of a go.mod that count only in the main module, which for the users of a release is the
+// released one.
 
 // editModules returns the arguments of the go command that copy the choice of modules. They leave out a replacement by
 // a directory: that is not in the release, and the required version has the same code.
-func (f *moduleFile) editModules() []string {
+func editModules(f gocmd.ModFile) []string {
 	args := []string{"mod", "edit", "-fmt"}
 	for _, m := range f.Exclude {
 		args = append(args, fmt.Sprint("-exclude=", m))
@@ -34,7 +25,7 @@ func (f *moduleFile) editModules() []string {
 }
 
 // editGODEBUG returns the arguments of the go command that copy the defaults of GODEBUG.
-func (f *moduleFile) editGODEBUG() []string {
+func editGODEBUG(f gocmd.ModFile) []string {
 	minor := 0
 	_, _ = fmt.Sscanf(f.Go, "1.%d", &minor) // old modules name no version
 	const firstWithDefaults = 20

@@ -5,17 +5,15 @@ package releases
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/base/jsonfile"
 )
 
 // Only the host of a container has the credentials for private modules, and only a running test knows which releases it
@@ -45,12 +43,12 @@ func (a *answer) write(dir string) error {
 // askHost waits until the host has downloaded a package. A host that ends also ends its container.
 func askHost(ctx context.Context, hostDir string, p Package) (*answer, error) {
 	name := filepath.Join(hostDir, fmt.Sprintf("%.8x", sha256.Sum256([]byte(p.String()))))
-	if err := writeJSON(name+requestSuffix, p); err != nil {
+	if err := jsonfile.Write(name+requestSuffix, p); err != nil {
 		return nil, err
 	}
 	for {
 		a := new(answer)
-		err := readJSON(name+answerSuffix, a)
+		err := jsonfile.Read(name+answerSuffix, a)
 		if err == nil && a.Error != "" {
 			return nil, errors.New(a.Error)
 		}
@@ -81,7 +79,7 @@ func (c Cache) Serve(ctx context.Context, dir string) error {
 			if err != nil {
 				a = &answer{Error: err.Error()}
 			}
-			if err := writeJSON(name+answerSuffix, a); err != nil {
+			if err := jsonfile.Write(name+answerSuffix, a); err != nil {
 				return err
 			}
 			answered[name] = true
@@ -93,14 +91,14 @@ func (c Cache) Serve(ctx context.Context, dir string) error {
 // fetch downloads all that is needed to build the package in the file of a request.
 func (c Cache) fetch(ctx context.Context, request string) (*answer, error) {
 	var p Package
-	if err := readJSON(request, &p); err != nil {
+	if err := jsonfile.Read(request, &p); err != nil {
 		return nil, err
 	}
 	dir, err := c.Module(ctx, p)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := c.Go(dir, "mod", "download"); err != nil {
+	if _, err := c.Go.With(Settings()...).In(dir).Output(ctx, "mod", "download"); err != nil {
 		return nil, fmt.Errorf("%s: %w", p, err)
 	}
 	goMod, modErr := os.ReadFile(filepath.Join(dir, "go.mod"))
@@ -117,16 +115,4 @@ func pause(ctx context.Context) bool {
 	case <-time.After(pollInterval):
 		return true
 	}
-}
-
-func writeJSON(file string, value any) error {
-	return atomicfile.Write(file, func(w io.Writer) error { return json.NewEncoder(w).Encode(value) })
-}
-
-func readJSON(file string, value any) error {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(text, value)
 }

@@ -7,7 +7,6 @@ package releases
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path"
@@ -16,6 +15,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A Package is a main package of a release.
@@ -33,9 +33,10 @@ func Settings() []string { return []string{"GOFLAGS=-mod=mod", "GOWORK=off", "GO
 type Cache struct {
 	Dir       string // Seedbed's cache directory
 	GoVersion string
+	Go        gocmd.Go // of that version
 
-	// Go runs that go command in a directory, with [Settings], and returns its output without surrounding space.
-	Go func(dir string, args ...string) (string, error)
+	// Downloading, unless it is nil, is called before a download, which can take minutes.
+	Downloading func(Package)
 
 	// HostDir is set in a container, to the directory in which its host calls [Cache.Serve].
 	HostDir string
@@ -58,7 +59,7 @@ func (c Cache) Module(ctx context.Context, p Package) (dir string, err error) {
 	if !exactVersion.MatchString(p.Version) {
 		return "", fmt.Errorf("%s can mean other code tomorrow: want a version such as v1.2.3, or a commit", p)
 	}
-	require := func(dir string) error { return c.require(dir, p) }
+	require := func(dir string) error { return c.require(ctx, dir, p) }
 	if c.HostDir == "" {
 		return c.ensure(p, require)
 	}
@@ -102,35 +103,33 @@ func (c Cache) ensure(p Package, write func(dir string) error) (string, error) {
 }
 
 // require has the go command write the module into a directory.
-func (c Cache) require(dir string, p Package) error {
-	if _, err := c.Go(dir, "mod", "init", "release"); err != nil {
+func (c Cache) require(ctx context.Context, dir string, p Package) error {
+	if c.Downloading != nil {
+		c.Downloading(p)
+	}
+	in := c.Go.With(Settings()...).In(dir)
+	if _, err := in.Output(ctx, "mod", "init", "release"); err != nil {
 		return err
 	}
-	var released moduleFile
-	file := c.findModuleFile(dir, p)
-	if file != "" { // otherwise go get says what is wrong
-		text, err := c.Go(dir, "mod", "edit", "-json", file)
-		if err != nil {
-			return err
-		}
-		if err := json.Unmarshal([]byte(text), &released); err != nil {
-			return fmt.Errorf("%s: %w", file, err)
-		}
+	released, err := moduleFile(ctx, in, p)
+	if err != nil {
+		return err
 	}
-	for _, args := range [][]string{released.editModules(), {"get", p.String()}, released.editGODEBUG()} {
-		if _, err := c.Go(dir, args...); err != nil {
+	for _, args := range [][]string{editModules(released), {"get", p.String()}, editGODEBUG(released)} {
+		if _, err := in.Output(ctx, args...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// findModuleFile returns the go.mod file of the module that has a released package, or "".
-func (c Cache) findModuleFile(dir string, p Package) string {
+// moduleFile returns the go.mod of the module that has a released package. If there is none, go get says what is wrong.
+func moduleFile(ctx context.Context, g gocmd.Go, p Package) (released gocmd.ModFile, err error) {
 	for module := p.Path; module != "." && module != "/"; module = path.Dir(module) {
-		if file, err := c.Go(dir, "list", "-m", "-f={{.GoMod}}", module+"@"+p.Version); err == nil {
-			return file
+		if file, err := g.Output(ctx, "list", "-m", "-f={{.GoMod}}", module+"@"+p.Version); err == nil {
+			err = g.JSON(ctx, &released, "mod", "edit", "-json", file)
+			return released, err
 		}
 	}
-	return ""
+	return released, nil
 }

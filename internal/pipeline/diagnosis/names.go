@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/startup"
 )
 
@@ -59,7 +60,7 @@ func (x *examination) similarNode(name string) *startup.Node {
 	least := len(name)/4 + 1
 	for i := 1; i < len(x.Nodes); i++ {
 		n := &x.Nodes[i]
-		distance := editDistance(name, n.Name)
+		distance := prose.EditDistance(name, n.Name)
 		if strings.HasPrefix(name, n.Name+".") || strings.HasPrefix(n.Name, name+".") {
 			distance = 0
 		}
@@ -68,25 +69,4 @@ func (x *examination) similarNode(name string) *startup.Node {
 		}
 	}
 	return best
-}
-
-// editDistance returns the Levenshtein distance.
-func editDistance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			replaced := diagonal
-			if a[i] != b[j] {
-				replaced++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
 }

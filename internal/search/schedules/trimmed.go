@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"context"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
 // TrimmedFiles says where the sources of a binary are that was built with -trimpath. A key is the import path of a
@@ -19,22 +21,18 @@ type TrimmedFiles map[string]string
 // ListTrimmedFiles returns the files of the test in the current directory, without those of the standard library. A
 // search can do without sources, so those that the go command does not find are just left out.
 func ListTrimmedFiles(ctx context.Context, tags string) TrimmedFiles {
-	const format = `{{if not .Standard}}{{.ImportPath}}{{"\t"}}{{.Dir}}` +
-		`{{range .GoFiles}}{{"\t"}}{{.}}{{end}}{{range .CgoFiles}}{{"\t"}}{{.}}{{end}}{{end}}`
-	output, _ := exec.CommandContext(ctx, "go", "list", "-e", "-deps", "-test", "-tags="+tags, "-f="+format).Output()
+	packages, _ := gocmd.Go{}.List(ctx, "-e", "-deps", "-test", "-tags="+tags)
 	files := make(TrimmedFiles)
-	for line := range strings.SplitSeq(string(output), "\n") {
-		fields := strings.Split(line, "\t")
-		if len(fields) < 3 {
+	for _, p := range packages {
+		if p.Standard {
 			continue
 		}
-		pkg, forTest, _ := strings.Cut(fields[0], " ")
-		tested := strings.TrimSuffix(pkg, "_test")
-		if forTest == "["+tested+".test]" { // the files of an external test are named after the tested package
-			pkg = tested
+		pkg, _, _ := strings.Cut(p.ImportPath, " ")
+		if pkg == p.ForTest+"_test" { // the files of an external test are named after the tested package
+			pkg = p.ForTest
 		}
-		for _, name := range fields[2:] {
-			files[pkg+"/"+name] = filepath.Join(fields[1], name)
+		for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
+			files[pkg+"/"+name] = filepath.Join(p.Dir, name)
 		}
 	}
 	return files

@@ -3,7 +3,6 @@ package testrun
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -13,6 +12,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/search/testverdict"
 )
 
@@ -88,17 +88,14 @@ func LocateTest(ctx context.Context, path, scenario string) (File, error) {
 	}
 	pkg, test := match[1], match[2]
 
-	// The go command also takes patterns and directories. Those differ from the path of the package that it finds.
-	const format = "{{if .Module}}{{if .Module.Main}}{{.ImportPath}} {{.Dir}}{{end}}{{end}}"
-	found, err := exec.CommandContext(ctx, "go", "list", "-e", "-find", "-f", format, "--", pkg).Output()
+	if err := gocmd.Need(fmt.Sprintf("it is a failure of the test %s of package %s, which", test, pkg)); err != nil {
+		return File{}, err
+	}
+	dir := gocmd.DirInModule(ctx, pkg)
 	if ctx.Err() != nil {
 		return File{}, ctx.Err()
 	}
-	if errors.Is(err, exec.ErrNotFound) {
-		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which needs Go: %w", test, pkg, err)
-	}
-	dir, named := strings.CutPrefix(strings.TrimSpace(string(found)), pkg+" ")
-	if !named {
+	if dir == "" {
 		return File{}, fmt.Errorf("it is a failure of the test %s of package %s, which is not in the module of the "+
 			"current directory: run this command in that module", test, pkg)
 	}
@@ -125,9 +122,7 @@ func FileOfTest(dir, path, scenario string) (File, error) {
 // Command returns the go command that runs only this file.
 func (f File) Command(ctx context.Context) *exec.Cmd {
 	args := slices.Concat([]string{"test"}, f.BuildFlags, []string{"-count=1", "-v", "-run", f.Pattern(), "."})
-	test := exec.CommandContext(ctx, "go", args...)
-	test.Dir = f.Dir
-	test.Env = append(test.Environ(), f.Env...)
+	test := gocmd.Go{Dir: f.Dir}.With(f.Env...).Command(ctx, args...)
 	f.Request.AddTo(test)
 	return test
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/schedules"
 )
@@ -106,7 +107,7 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	} else if err != nil {
 		p.note(Error, "%s: %v", p.Package, err)
 	}
-	return p.Code == Violated, storeJSON(filepath.Join(p.saved.Directory, resultFile), p.Result)
+	return p.Code == Violated, jsonfile.Write(filepath.Join(p.saved.Directory, resultFile), p.Result)
 }
 
 // Graver returns the exit code that says more. A failure is certain, whatever else has gone wrong.

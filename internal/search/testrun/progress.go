@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"time"
 
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/schedules"
@@ -29,7 +30,7 @@ func (p *packageTest) reportProgress(s *schedules.Search) (stop func()) {
 	saved := p.session.relative(savedDirectory)
 	// If this fails, so does writing the result, which is reported.
 	store := func() {
-		_ = storeJSON(filepath.Join(p.saved.Directory, progressFile), packageProgress{s.Progress(), p.Package, saved})
+		_ = jsonfile.Write(filepath.Join(p.saved.Directory, progressFile), packageProgress{s.Progress(), p.Package, saved})
 	}
 	end := progress.Every(250*time.Millisecond, store)
 	return func() {
@@ -42,7 +43,7 @@ func (p *packageTest) reportProgress(s *schedules.Search) (stop func()) {
 func (s *Session) progress() (all []packageProgress) {
 	for _, directory := range s.packages() {
 		var one packageProgress
-		if loadJSON(filepath.Join(directory, progressFile), &one) == nil {
+		if jsonfile.Read(filepath.Join(directory, progressFile), &one) == nil {
 			all = append(all, one)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -18,7 +19,7 @@ func TestStatusSaysWhatThePackagesDo(t *testing.T) {
 		if err := os.Mkdir(directory, 0o777); err != nil {
 			t.Fatal(err)
 		}
-		if err := storeJSON(filepath.Join(directory, progressFile), packageProgress{Progress: p}); err != nil {
+		if err := jsonfile.Write(filepath.Join(directory, progressFile), packageProgress{Progress: p}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -2,7 +2,6 @@ package testrun
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -11,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/search/schedules"
 )
@@ -70,7 +71,7 @@ func NewSession(options Options) (s *Session, err error) {
 	if err == nil {
 		err = os.Symlink(program, filepath.Join(s.directory, commandLink))
 	}
-	return s, errors.Join(err, storeJSON(filepath.Join(s.directory, sessionFile), s))
+	return s, errors.Join(err, jsonfile.Write(filepath.Join(s.directory, sessionFile), s))
 }
 
 // Close removes the directory of the session.
@@ -105,26 +106,7 @@ func joinSession() (*Session, error) {
 		return nil, fmt.Errorf("%s is for the command test", Command)
 	}
 	return s, errors.Join(os.Unsetenv(schedules.DirectoryVariable),
-		loadJSON(filepath.Join(s.directory, sessionFile), s))
-}
-
-func storeJSON(path string, value any) error {
-	data, err := json.Marshal(value)
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(path+".new", data, 0o666); err != nil {
-		return err
-	}
-	return os.Rename(path+".new", path) // another process may be reading
-}
-
-func loadJSON(path string, value any) error {
-	data, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	return json.Unmarshal(data, value)
+		jsonfile.Read(filepath.Join(s.directory, sessionFile), s))
 }
 
 // relative returns a path in the current directory as the user of the command would write it.
@@ -142,7 +124,7 @@ func (s *Session) Results() ([]Result, error) {
 	var all []Result
 	for _, directory := range s.packages() {
 		var r Result
-		if err := loadJSON(filepath.Join(directory, resultFile), &r); err == nil {
+		if err := jsonfile.Read(filepath.Join(directory, resultFile), &r); err == nil {
 			all = append(all, r)
 		} else if !errors.Is(err, os.ErrNotExist) {
 			return nil, err
@@ -171,11 +153,11 @@ func (s *Session) share() (time.Time, error) {
 	}
 	end, path := time.Now().Add(s.For), filepath.Join(s.directory, endFile)
 	own := fmt.Sprint(path, os.Getpid())
-	if err := storeJSON(own, end); err != nil {
+	if err := jsonfile.Write(own, end); err != nil {
 		return end, err
 	}
 	if os.Link(own, path) != nil { // another package was first
-		if err := loadJSON(path, &end); err != nil {
+		if err := jsonfile.Read(path, &end); err != nil {
 			return end, err
 		}
 	}
@@ -191,27 +173,13 @@ func (s *Session) ExecFlag(name string, from, seeds uint64) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	word, err := GoWord(program)
+	word, err := goflags.Quote(program)
 	if err != nil {
 		link := filepath.Join(s.directory, name)
 		if err := os.Symlink(program, link); err != nil {
 			return "", err
 		}
-		word, err = GoWord(link)
+		word, err = goflags.Quote(link)
 	}
 	return fmt.Sprintf("-exec=%s %s %d %d", word, Command, from, seeds), err
-}
-
-// GoWord quotes a word for GOFLAGS or -exec. The go command knows quotes around a word, but no escapes.
-func GoWord(word string) (string, error) {
-	switch {
-	case !strings.ContainsAny(word, " \t\r\n"):
-		return word, nil
-	case !strings.Contains(word, `"`):
-		return `"` + word + `"`, nil
-	case !strings.Contains(word, "'"):
-		return "'" + word + "'", nil
-	default:
-		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
-	}
 }

@@ -1,7 +1,6 @@
 package vet
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -14,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A Finding is a place where simulated code is not deterministic, as JSON.
@@ -43,16 +44,12 @@ func Packages(ctx context.Context, packages []string) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	command := exec.CommandContext(ctx, "go", append([]string{"vet", "-vettool=" + self, "-json", "-seedbed.coverage"}, packages...)...)
-	var out, errorText bytes.Buffer
-	command.Stdout, command.Stderr = &out, &errorText
-	if err := command.Run(); err != nil {
-		if text := strings.TrimSpace(errorText.String()); text != "" {
-			return nil, fmt.Errorf("the packages can't be checked:\n%s", text)
-		}
-		return nil, fmt.Errorf("the packages can't be checked: go vet: %w", err)
+	args := append([]string{"vet", "-vettool=" + self, "-json", "-seedbed.coverage"}, packages...)
+	output, err := gocmd.Go{}.Output(ctx, args...)
+	if err != nil {
+		return nil, fmt.Errorf("the packages can't be checked: %w", err)
 	}
-	return readFindings(&out)
+	return readFindings(strings.NewReader(output))
 }
 
 // ownPath returns the path of this program, under the name that it was called by.

@@ -55,7 +55,7 @@ func (w archive) fill(ctx context.Context, platforms []string) error {
 		return err
 	}
 	defer built.Close()
-	clone, err := built.Go(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path)
+	clone, err := built.Go().Output(ctx, "list", "-m", "-f", "{{.Dir}}", module.Path)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (w archive) fill(ctx context.Context, platforms []string) error {
 func (w archive) addModules(ctx context.Context, clone, scratch string) error {
 	ctx, end := w.begin(ctx, "collecting modules")
 	defer end()
-	if _, err := (source.Place{Dir: clone, Alone: true}).Go(ctx, "mod", "vendor", "-o", scratch); err != nil {
+	if _, err := (source.Place{Dir: clone, Alone: true}).Go().Output(ctx, "mod", "vendor", "-o", scratch); err != nil {
 		return err
 	}
 	return w.copyAll("seedbed/vendor", scratch)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -15,6 +14,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/testverdict"
 	"seedbed.example/internal/teach/source"
@@ -130,10 +130,6 @@ func (l Lesson) writeOverlay(dir, temporary string) (path string, err error) {
 			return "", err
 		}
 	}
-	text, err := json.Marshal(map[string]any{"Replace": replace})
-	if err != nil {
-		return "", err
-	}
 	path = filepath.Join(temporary, "overlay.json")
-	return path, os.WriteFile(path, text, 0o666)
+	return path, jsonfile.Write(path, map[string]any{"Replace": replace})
 }

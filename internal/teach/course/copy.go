@@ -7,10 +7,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
 // ofOneStage has what is in the directory of a stage and says nothing about the next.
@@ -54,29 +55,15 @@ func copyStage(from, to string) error {
 	})
 }
 
-var moduleLine = regexp.MustCompile(`(?m)^\s*module\s+"?([^\s"]+)`)
-
-// ModulePath returns the path that a go.mod declares, or "".
-func ModulePath(goMod []byte) string {
-	found := moduleLine.FindSubmatch(goMod)
-	if found == nil {
-		return ""
-	}
-	return string(found[1])
-}
-
 // ImportPath returns the path of a directory in the module around it, or "" if it is a module itself or in none.
 func ImportPath(dir string) string {
 	dir, _ = filepath.Abs(dir)
-	for below := ""; dir != filepath.Dir(dir); below, dir = path.Join(filepath.Base(dir), below), filepath.Dir(dir) {
-		if text, err := os.ReadFile(filepath.Join(dir, "go.mod")); err == nil {
-			if below == "" || ModulePath(text) == "" {
-				return ""
-			}
-			return path.Join(ModulePath(text), below)
-		}
+	root, goMod := gocmd.FindModule(dir)
+	module := gocmd.ModulePath(goMod)
+	if root == dir || module == "" {
+		return ""
 	}
-	return ""
+	return path.Join(module, filepath.ToSlash(strings.TrimPrefix(dir, root)))
 }
 
 // MoveImports changes the imports of a package and of those below it.

@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/teach/course"
 )
@@ -56,7 +57,7 @@ func (c code) module(exercise string) (root, importPath string) {
 	below := ""
 	for dir := c.dir; ; dir = path.Dir(dir) {
 		if text, err := c.files.readCode(path.Join(dir, "go.mod")); err == nil {
-			return dir, path.Join(course.ModulePath(text), below)
+			return dir, path.Join(gocmd.ModulePath(text), below)
 		}
 		if dir == "." {
 			return "", "lessons/" + exercise // as "learn start" has made it

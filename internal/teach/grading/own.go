@@ -2,7 +2,6 @@ package grading
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/build"
@@ -14,6 +13,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/teach/course"
@@ -54,7 +54,7 @@ func Own(ctx context.Context, dir string) (Exercise, error) {
 		e.handout = append(e.handout, course.File{Name: name, Text: string(text), Given: isGiven.Match(text)})
 	}
 	// What is wrong with the teacher's module must not become the result of each student.
-	_, err = source.Place{Dir: absolute}.Go(ctx, "list", "-test", "-deps", ".")
+	_, err = source.Place{Dir: absolute}.Go().Output(ctx, "list", "-test", "-deps", ".")
 	return e, err
 }
 
@@ -154,9 +154,5 @@ func (e ownExercise) writeOverlay(file, student string) error {
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(map[string]any{"Replace": replace})
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, text, 0o666)
+	return jsonfile.Write(file, map[string]any{"Replace": replace})
 }

@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A Source is the code of a node.
@@ -74,7 +76,7 @@ func FindSource(ctx context.Context, bin string) (s Source, binary bool, err err
 	case strings.Contains(bin, "@"):
 		return Source{Directory: ".", Package: bin}, false, nil
 	default:
-		if directory := packageDirectory(ctx, bin); directory != "" {
+		if directory := gocmd.DirInModule(ctx, bin); directory != "" {
 			return inDirectory(directory, "."), false, nil
 		}
 		if path, err := exec.LookPath(bin); err == nil {
@@ -128,9 +130,8 @@ func Relocate(ctx context.Context, s Source, importPath, file string) (string, e
 		return "", fmt.Errorf("its program is not at %v: %s", s, howToRelocate)
 	}
 	for _, directory := range candidates {
-		list := exec.CommandContext(ctx, "go", "list", "-find", "--", s.Package)
-		list.Dir = directory
-		if listed, err := list.Output(); err == nil && (importPath == "" || strings.TrimSpace(string(listed)) == importPath) {
+		listed, err := gocmd.Go{Dir: directory}.Output(ctx, "list", "-find", "--", s.Package)
+		if err == nil && (importPath == "" || listed == importPath) {
 			return directory, nil
 		}
 	}
@@ -161,13 +162,6 @@ func placesOf(directory, file string) []string {
 
 const howToRelocate = `run the command in the directory in which the test ran, or correct the parameter "directory" in the file`
 
-// packageDirectory returns the directory of a package of the module here, "" if there is none.
-func packageDirectory(ctx context.Context, importPath string) string {
-	output, _ := exec.CommandContext(ctx, "go", "list", "-find", "-f", "{{if .Module.Main}}{{.Dir}}{{end}}", "--",
-		importPath).Output()
-	return strings.TrimSpace(string(output))
-}
-
 // ofBinary finds the source from which a binary was built.
 func ofBinary(ctx context.Context, path string) (Source, error) {
 	info, err := buildinfo.ReadFile(path)
@@ -184,7 +178,7 @@ func ofBinary(ctx context.Context, path string) (Source, error) {
 		}
 		return inDirectory(filepath.Dir(main), "."), nil
 	}
-	if directory := packageDirectory(ctx, info.Path); directory != "" {
+	if directory := gocmd.DirInModule(ctx, info.Path); directory != "" {
 		return inDirectory(directory, "."), nil
 	}
 	return Source{}, fmt.Errorf("--bin %s was built from the package %s, whose source is neither where it was then nor "+
@@ -217,12 +211,8 @@ func mainFile(path string) string {
 // isOneOfSeveral reports whether a file must be built alone: it is in no module, or others beside it have a main
 // function too.
 func isOneOfSeveral(file string) bool {
-	cmd := exec.Command("go", "env", "GOMOD")
-	cmd.Dir = filepath.Dir(file)
-	if module, _ := cmd.Output(); strings.TrimSpace(string(module)) == os.DevNull {
-		return true
-	}
-	return len(mainFiles(filepath.Dir(file))) > 1
+	root, _ := gocmd.FindModule(filepath.Dir(file))
+	return root == "" || len(mainFiles(filepath.Dir(file))) > 1
 }
 
 // mainFiles returns the files of a directory that are built together and have a main function.

@@ -40,7 +40,7 @@ func Write(ctx context.Context, p *source.Program, dir string) error {
 	if err != nil {
 		return err
 	}
-	root, err := p.Go(ctx, "env", "GOROOT")
+	root, err := p.Go().Output(ctx, "env", "GOROOT")
 	if err != nil {
 		return err
 	}

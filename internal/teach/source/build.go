@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 )
 
@@ -20,7 +21,7 @@ type Program struct {
 
 // Open finds the source of this program. It must be called by the main goroutine.
 func Open(ctx context.Context, purpose string) (*Program, error) {
-	if err := NeedGo(purpose); err != nil {
+	if err := gocmd.Need(purpose); err != nil {
 		return nil, err
 	}
 	info := module.Info()
@@ -32,7 +33,7 @@ func Open(ctx context.Context, purpose string) (*Program, error) {
 	}
 	// The module here comes first if it has the same source, since it may have replaced or vendored what that needs.
 	const where = "{{with .Module}}{{.Dir}}\n{{.Path}}@{{.Version}}{{if .Replace}} replaced{{end}}{{end}}"
-	here, err := p.Go(ctx, "list", "-find", "-f", where, p.pkg)
+	here, err := p.Go().Output(ctx, "list", "-find", "-f", where, p.pkg)
 	dir, version, _ := strings.Cut(here, "\n")
 	switch {
 	case err == nil && (lost != nil || dir == s.String() || version == s.String()):
@@ -70,9 +71,7 @@ func (p *Program) BuildOther(ctx context.Context, pkg, file string) error {
 	if p.temporary {
 		args = append(args, "-mod=mod") // that package may import other modules
 	}
-	build := p.Command(ctx, append(args, pkg)...)
-	build.Env = append(build.Env, "GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
-	_, err := output(ctx, build)
+	_, err := p.compiler(ctx).With("GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH).Output(ctx, append(args, pkg)...)
 	return err
 }
 
@@ -86,8 +85,7 @@ func (p *Program) Build(ctx context.Context, system, architecture, file string) 
 	if p.temporary {
 		args = append(args, "-mod=mod") // packages for another system may import other modules
 	}
-	build := p.Command(ctx, append(args, p.pkg)...)
-	build.Env = append(build.Env, "GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0")
-	_, err = output(ctx, build)
+	compiler := p.compiler(ctx).With("GOOS="+system, "GOARCH="+architecture, "CGO_ENABLED=0")
+	_, err = compiler.Output(ctx, append(args, p.pkg)...)
 	return err
 }

@@ -4,12 +4,10 @@ import (
 	"context"
 	"io/fs"
 	"os"
-	"os/exec"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 )
@@ -55,28 +53,23 @@ type work struct {
 	stage    string // what comes after the compiling, or ""
 }
 
-// countPackagesOf has the work of a context, if it has one, count what a go command compiles.
-func countPackagesOf(ctx context.Context, c *exec.Cmd) {
+// compiler is [Place.Go] for a command that compiles. The work of the context, if it has one, counts its packages.
+func (p Place) compiler(ctx context.Context) gocmd.Go {
 	w, ok := ctx.Value(workKey{}).(*work)
-	if !ok || !slices.Contains([]string{"build", "test"}, c.Args[1]) {
-		return
+	if !ok {
+		return p.Go()
 	}
 	// The user may have chosen a directory, because programs can't run in the usual one.
-	ask := exec.CommandContext(ctx, "go", "env", "GOTMPDIR")
-	ask.Dir, ask.Env = c.Dir, c.Env
-	chosen, err := ask.Output()
+	chosen, _ := p.Go().Output(ctx, "env", "GOTMPDIR")
+	dir, err := os.MkdirTemp(chosen, "seedbed")
 	if err != nil {
-		return // the command itself says what is wrong
+		return p.Go() // the command itself says what is wrong
 	}
-	dir, err := os.MkdirTemp(strings.TrimSpace(string(chosen)), "seedbed")
-	if err != nil {
-		return // likewise
-	}
-	c.Env = append(c.Env, "GOTMPDIR="+dir)
 
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.dirs = append(w.dirs, dir)
+	return p.Go().With("GOTMPDIR=" + dir)
 }
 
 func (w *work) status() progress.Status {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 )
 
@@ -21,7 +22,7 @@ const managed = "// Seedbed keeps this module at the version of its command. Rem
 // the module around the directory has Seedbed, the directory becomes a module that requires the Seedbed of this
 // program. It calls making before that, which may download modules.
 func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, error) {
-	if err := NeedGo("a lesson"); err != nil {
+	if err := gocmd.Need("a lesson"); err != nil {
 		return Place{}, err
 	}
 	// Two commands at once would both make the module, and the one that fails would remove the other's. The directory
@@ -40,7 +41,7 @@ func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, er
 	case err == nil && !strings.HasPrefix(string(text), strings.TrimSpace(managed)):
 		return Place{Dir: dir}, nil
 	case err == nil && lost != nil: // the module may know a source
-		if _, err := p.Go(ctx, "list", module.Path+"/simtest"); err != nil {
+		if _, err := p.Go().Output(ctx, "list", module.Path+"/simtest"); err != nil {
 			return p, errors.Join(lost, err)
 		}
 		return p, nil
@@ -49,7 +50,7 @@ func ForLessons(ctx context.Context, dir string, making func(Source)) (Place, er
 	case !errors.Is(err, os.ErrNotExist):
 		return p, err
 	}
-	if _, err := (Place{Dir: filepath.Dir(dir)}).Go(ctx, "list", "-m", module.Path); err == nil {
+	if _, err := (Place{Dir: filepath.Dir(dir)}).Go().Output(ctx, "list", "-m", module.Path); err == nil {
 		return Place{Dir: dir}, nil
 	}
 	if lost != nil {
@@ -70,7 +71,7 @@ func (s Source) newModule(ctx context.Context, p Place, name, pkg string) error 
 	if err := os.MkdirAll(p.Dir, 0o777); err != nil {
 		return err
 	}
-	if _, err := p.Go(ctx, "mod", "init", name); err != nil {
+	if _, err := p.Go().Output(ctx, "mod", "init", name); err != nil {
 		return err
 	}
 	file := filepath.Join(p.Dir, "go.mod")
@@ -99,16 +100,16 @@ func (s Source) require(ctx context.Context, p Place, pkg string) error {
 	for _, path := range module.Former() {
 		edits = append(edits, "-droprequire="+path, "-dropreplace="+path)
 	}
-	if _, err := p.Go(ctx, append([]string{"mod", "edit"}, edits...)...); err != nil {
+	if _, err := p.Go().Output(ctx, append([]string{"mod", "edit"}, edits...)...); err != nil {
 		return err
 	}
 	// Unlike go get and go mod tidy, this needs no network if the modules that the package imports are downloaded.
 	// It adds their checksums, but no requirements for a package that the module does not import yet.
 	const flag = "{{with .Module}}-require={{.Path}}@{{.Version}}{{end}}"
-	needed, err := p.Go(ctx, "list", "-mod=mod", "-deps", "-f", flag, pkg)
+	needed, err := p.Go().Output(ctx, "list", "-mod=mod", "-deps", "-f", flag, pkg)
 	if err != nil {
 		return fmt.Errorf("can't get the source of this program, %v: %w", s, err)
 	}
-	_, err = p.Go(ctx, append([]string{"mod", "edit"}, strings.Fields(needed)...)...)
+	_, err = p.Go().Output(ctx, append([]string{"mod", "edit"}, strings.Fields(needed)...)...)
 	return err
 }

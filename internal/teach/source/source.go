@@ -3,17 +3,15 @@
 package source
 
 import (
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 )
 
@@ -53,7 +51,8 @@ func program(info *debug.BuildInfo) (Source, error) {
 func locate(info *debug.BuildInfo, path, file string) (Source, error) {
 	m := module.Find(info, path)
 	if m.Sum == "" && filepath.IsAbs(file) { // without a checksum it was not downloaded, or it is vendored
-		if dir := enclosing(filepath.Dir(file), path); dir != "" {
+		dir, goMod := gocmd.FindModule(filepath.Dir(file))
+		if gocmd.ModulePath(goMod) == path {
 			return Source{Path: path, Dir: dir}, nil
 		}
 	}
@@ -65,60 +64,22 @@ func locate(info *debug.BuildInfo, path, file string) (Source, error) {
 		"has moved or because of -trimpath: run it there or in a module that requires it, or install it again", path)
 }
 
-// enclosing returns the root of the module that a directory is in, if that module has a path, and otherwise "".
-func enclosing(dir, path string) string {
-	for ; ; dir = filepath.Dir(dir) {
-		text, err := os.ReadFile(filepath.Join(dir, "go.mod"))
-		for line := range strings.Lines(string(text)) {
-			if words := strings.Fields(line); len(words) > 1 && words[0] == "module" && strings.Trim(words[1], `"`) == path {
-				return dir
-			}
-		}
-		if err == nil || dir == filepath.Dir(dir) {
-			return ""
-		}
-	}
-}
-
 // A Place is a directory in which the go command runs.
 type Place struct {
 	Dir   string
 	Alone bool // its module is in no workspace, even if a directory above it has a go.work
 }
 
-// Command returns a go command that runs in the place.
-func (p Place) Command(ctx context.Context, args ...string) *exec.Cmd {
-	c := exec.CommandContext(ctx, "go", args...)
-	c.Dir = p.Dir
-	c.Env = c.Environ()
+// Go returns the go command of the place.
+func (p Place) Go() gocmd.Go {
+	g := gocmd.Go{Dir: p.Dir}
 	if p.Alone {
-		c.Env = append(c.Env, "GOWORK=off")
+		return g.With("GOWORK=off")
 	}
-	countPackagesOf(ctx, c)
-	return c
+	return g
 }
 
-// Go runs the go command and returns what it prints.
-func (p Place) Go(ctx context.Context, args ...string) (string, error) {
-	return output(ctx, p.Command(ctx, args...))
-}
-
-func output(ctx context.Context, c *exec.Cmd) (string, error) {
-	text, err := c.Output()
-	var failed *exec.ExitError
-	switch {
-	case err != nil && ctx.Err() != nil:
-		return "", ctx.Err()
-	case errors.As(err, &failed):
-		return "", fmt.Errorf("%s: %w\n%s", strings.Join(c.Args, " "), err, bytes.TrimSpace(failed.Stderr))
-	}
-	return strings.TrimSpace(string(text)), err
-}
-
-// NeedGo returns an error if there is no go command for a purpose.
-func NeedGo(purpose string) error {
-	if _, err := exec.LookPath("go"); err != nil {
-		return fmt.Errorf("%s needs Go, and there is no go command in PATH: install it from https://go.dev/dl", purpose)
-	}
-	return nil
+// Command returns a go command that compiles in the place.
+func (p Place) Command(ctx context.Context, args ...string) *exec.Cmd {
+	return p.compiler(ctx).Command(ctx, args...)
 }
