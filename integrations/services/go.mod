@@ -7,6 +7,8 @@ require (
 	seedbed.example v0.0.0
 )
 
+require github.com/gofrs/flock v0.12.1 // indirect
+
 require (
 	github.com/sony/gobreaker/v2 v2.4.0
 	golang.org/x/net v0.60.0 // indirect

@@ -8,4 +8,6 @@ require (
 	seedbed.example v0.0.0
 )
 
+require github.com/gofrs/flock v0.12.1 // indirect
+
 replace seedbed.example => ../../..
