@@ -118,7 +118,7 @@
 //
 // These are errors: an extra field that resembles a missing one, such as "Key" or "time"; a
 // repeated field; a return that repeats its call with other values; and an event longer than
-// 1 MB.
+// 1 MiB.
 //
 // # Jepsen and Porcupine
 //

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/storage"
 )
 
-// An Inode is a file or a directory of a [Disk] disk, whatever its name. It
+// An Inode is a file or a directory of a [Disk], whatever its name. It
 // is what a simulated kernel works with. It can be used until the machine loses
 // power, also after its last name was removed.
 //
@@ -178,7 +178,7 @@ func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 	return len(p), nil
 }
 
-// write implements [Inode].
+// write is [Inode.Write] with the choices of s.
 func (d *Disk) write(n *Inode, s *subject, p []byte, offset int64) (written int, end int64, err error) {
 	d.spend(s, d.conditions.WriteLatency)
 	d.accessed, n.pinned = true, false
@@ -248,7 +248,7 @@ func (d *Disk) truncate(n *Inode, s *subject, size int64) (err error) {
 	return err
 }
 
-// fails reports whether an operation of a class fails without any effect: see [Disk].
+// fails reports whether an operation of a class fails without any effect: see [Disk.OnFailure].
 func (d *Disk) fails(s *subject, class string) bool {
 	rate := d.conditions.MetadataFailure
 	switch class {

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// Snapshot implements [Disk].
+// Snapshot returns a function that puts the disk back to the files that it has now, as if they had been synced. It may
+// be called once, while the machine is off.
 func (d *Disk) Snapshot() (restore func()) {
 	saved := d.root.copyTree(nil, make(map[*Inode]*Inode))
 	return func() {

@@ -1,7 +1,7 @@
 // Package linux answers the system calls of a Go program from a simulated machine.
 //
 // A [Kernel] is one boot of a machine. It has descriptors, files, sockets and a process ID, like
-// the Linux kernel, but its disk is a [storage.Simulated], its network carries [tcp.Segment]s and
+// the Linux kernel, but its disk is a [simdisk.Disk], its network carries [tcp.Segment]s and
 // [Datagram]s, and its clock is virtual. So every fault of a simulation reaches the program as it
 // would in life: a failed sync as EIO, a full disk as ENOSPC, a partition as a connection that
 // hangs.
