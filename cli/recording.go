@@ -30,7 +30,8 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 ) (*historyfile.Recording, error) {
 	format := historyfile.Format(input)
 	if input != "" {
-		if err := knownFormat(format); err != nil {
+		known := each(historyfile.Formats(), func(f historyfile.Format) string { return string(f) })
+		if err := oneOf("input format", input, known); err != nil {
 			return nil, err
 		}
 	}
@@ -44,15 +45,13 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		reading, stop = context.WithTimeout(reading, budget)
 		defer stop()
 	}
-	// Nothing can interrupt the opening or reading of a pipe, so another goroutine does it.
-	var recording *historyfile.Recording
-	source, done := &countingReader{ctx: reading}, make(chan error, 1)
-	go func() {
-		var err error
-		recording, err = decodeFile(source, path, format, model)
-		done <- err
-	}()
-	if err := a.awaitReading(source, path, done); err != nil {
+	source := &countingReader{ctx: reading}
+	hide := a.newDisplay().Follow(func() progress.Status {
+		return progress.Textf("reading %s: %s", textfile.Name(path), source.size())
+	})
+	recording, err := interruptible(reading, func() (*historyfile.Recording, error) { return decodeFile(source, path, format, model) })
+	hide()
+	if err != nil {
 		if reading.Err() == nil {
 			return nil, err
 		}
@@ -67,20 +66,6 @@ func (a *app) readRecording(ctx context.Context, path, input, model string, budg
 		fmt.Fprintf(a.err, "%s: %s\n", textfile.Name(path), note)
 	}
 	return recording, nil
-}
-
-// awaitReading shows the progress until the result is there or the context of the source ends.
-func (a *app) awaitReading(source *countingReader, path string, done <-chan error) error {
-	hide := a.newDisplay().Follow(func() progress.Status {
-		return progress.Textf("reading %s: %s", textfile.Name(path), source.size())
-	})
-	defer hide()
-	select {
-	case err := <-done:
-		return err
-	case <-source.ctx.Done():
-		return source.ctx.Err()
-	}
 }
 
 // A countingReader counts the bytes that it reads, and stops when its context ends.
@@ -164,15 +149,4 @@ func historyIn(path string) (string, error) {
 func isDirectory(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()
-}
-
-func knownFormat(format historyfile.Format) error {
-	unknown := &unknownName{What: "input format", Name: string(format)}
-	for _, f := range historyfile.Formats() {
-		if f == format {
-			return nil
-		}
-		unknown.Known = append(unknown.Known, string(f))
-	}
-	return unknown
 }

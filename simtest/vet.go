@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"time"
 
 	"seedbed.example/internal/base/console"
@@ -39,7 +38,7 @@ func vetPackage(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 
-	vet := gocmd.Go{}.Command(ctx, slices.Concat([]string{"vet", "-vettool=" + tool}, module.TagsFlag(module.Info()), []string{"."})...)
+	vet := gocmd.Go{}.Command(ctx, "vet", "-vettool="+tool, "-tags="+module.Setting(module.Info(), "-tags"), ".")
 	vet.WaitDelay = time.Second // for the compilers that it has started
 	output, err := vet.CombinedOutput()
 	findings := vetFinding.FindAllString(string(output), -1)

@@ -63,7 +63,6 @@ type Counts struct {
 	Refused  uint64
 	Done     uint64
 	Waiting  int // in the queue now
-	Busy     int // workers now
 	Workers  int // all of them
 }
 
@@ -91,7 +90,7 @@ func (s *Server) Start(env sim.Env) {
 // Counts returns the statistics.
 func (s *Server) Counts() Counts {
 	c := s.counts
-	c.Waiting, c.Busy, c.Workers = len(s.queue), s.busy, s.options.Workers
+	c.Waiting, c.Workers = len(s.queue), s.options.Workers
 	return c
 }
 

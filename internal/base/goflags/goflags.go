@@ -79,3 +79,13 @@ func Quote(word string) (string, error) {
 		return "", fmt.Errorf("%s: the go command can't be given a path with a space and both kinds of quotes", word)
 	}
 }
+
+// Last returns the value that a name has in the end, in a list of flags or variables that are each NAME=VALUE.
+func Last(settings []string, name string) string {
+	for _, setting := range slices.Backward(settings) {
+		if value, ok := strings.CutPrefix(setting, name+"="); ok {
+			return value
+		}
+	}
+	return ""
+}

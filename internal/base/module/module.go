@@ -2,6 +2,7 @@
 package module
 
 import (
+	"cmp"
 	"reflect"
 	"regexp"
 	"runtime/debug"
@@ -98,22 +99,16 @@ func CommitIn(version string) string {
 
 // stamp adds what the go command has recorded about the work tree.
 func (b *Build) stamp(info *debug.BuildInfo) {
-	for _, s := range info.Settings {
-		switch s.Key {
-		case "vcs.revision":
-			b.Commit = s.Value
-		case "vcs.modified":
-			b.Modified = s.Value == "true"
-		}
-	}
+	b.Commit = cmp.Or(Setting(info, "vcs.revision"), b.Commit)
+	b.Modified = Setting(info, "vcs.modified") == "true"
 }
 
-// TagsFlag returns the flag -tags with which a program was built, if it has one.
-func TagsFlag(info *debug.BuildInfo) []string {
-	for _, setting := range info.Settings {
-		if setting.Key == "-tags" {
-			return []string{"-tags=" + setting.Value}
+// Setting returns a setting with which a program was built, such as "-tags", or "" if that is not recorded.
+func Setting(info *debug.BuildInfo, key string) string {
+	for _, s := range info.Settings {
+		if s.Key == key {
+			return s.Value
 		}
 	}
-	return nil
+	return ""
 }

@@ -33,7 +33,7 @@ var OwnSources = sync.OnceValue(func() string { return Sources(module.Info(), fi
 func Sources(info *debug.BuildInfo, directory string) string {
 	target, isTest := strings.CutSuffix(info.Path, ".test")
 	list := gocmd.Go{Dir: directory, Env: firstEnvironment}.With("GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0", "GOPROXY=off")
-	args := append(module.TagsFlag(info), "-deps", fmt.Sprint("-test=", isTest), "-buildvcs=false", target)
+	args := []string{"-deps", fmt.Sprint("-test=", isTest), "-buildvcs=false", "-tags=" + module.Setting(info, "-tags"), target}
 	packages, err := list.List(context.Background(), args...)
 	if err != nil {
 		return ""

@@ -11,6 +11,8 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/module"
 )
 
 // Enabled reports whether the build has the tag "slow". It is no constant, because then the tag would make the go command
@@ -22,12 +24,7 @@ func hasTag(tag string) bool {
 	if !ok {
 		panic("this binary does not say with which tags it was built")
 	}
-	for _, setting := range info.Settings {
-		if setting.Key == "-tags" {
-			return slices.Contains(strings.Split(setting.Value, ","), tag)
-		}
-	}
-	return false
+	return slices.Contains(strings.Split(module.Setting(info, "-tags"), ","), tag)
 }
 
 // Or returns quick, or long if the build has the tag.

@@ -18,6 +18,7 @@ import (
 	"sync"
 	"testing"
 
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/variables"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/machine"
@@ -209,7 +210,7 @@ func executableName(importPath string) string {
 
 // testFlags returns the flags with which a program is instrumented like the test.
 func (b *builder) testFlags(binary *Binary) (flags []string, err error) {
-	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+	if module.Setting(module.Info(), "-race") == "true" {
 		flags = append(flags, "-race")
 	}
 	if binary.coverDirectory == "" {

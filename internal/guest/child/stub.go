@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/native"
@@ -56,12 +57,7 @@ func findNative(ctx context.Context, s Source) (*Binary, error) {
 // firstSetting returns a variable of the environment with which the test has started.
 func firstSetting(name string) string {
 	testinputs.Variables(name)
-	for _, setting := range slices.Backward(firstEnvironment) {
-		if value, ok := strings.CutPrefix(setting, name+"="); ok {
-			return value
-		}
-	}
-	return ""
+	return goflags.Last(firstEnvironment, name)
 }
 
 // hashFiles fills in the [Build] of a native program. It has no directories, which differ between computers.

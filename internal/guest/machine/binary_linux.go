@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/guest/overlay"
 )
 
@@ -61,18 +62,11 @@ func readBinary(name string) (*binaryFile, error) {
 }
 
 // setting returns a setting of the build, "" if it is not recorded.
-func (b *binaryFile) setting(key string) string { return setting(b.info, key) }
-
-func setting(info *debug.BuildInfo, key string) string {
-	if i := slices.IndexFunc(info.Settings, func(s debug.BuildSetting) bool { return s.Key == key }); i >= 0 {
-		return info.Settings[i].Value
-	}
-	return ""
-}
+func (b *binaryFile) setting(key string) string { return module.Setting(b.info, key) }
 
 // isSanitized reports whether a binary has a sanitizer, which needs cgo.
 func isSanitized(info *debug.BuildInfo) bool {
-	return setting(info, "-race")+setting(info, "-msan")+setting(info, "-asan") != ""
+	return module.Setting(info, "-race")+module.Setting(info, "-msan")+module.Setting(info, "-asan") != ""
 }
 
 // mayDoWithoutC reports whether this binary has C code although no build without it has been tried.

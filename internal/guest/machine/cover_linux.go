@@ -17,7 +17,7 @@ func CoverPatterns() (patterns []string, directory string) {
 		return nil, ""
 	}
 	given, _ := parseCommand(command.args)
-	if value := lastValue(append(buildFlags(goflags.Words(os.Getenv("GOFLAGS"))), given...), "-coverpkg"); value != "" {
+	if value := goflags.Last(append(buildFlags(goflags.Words(os.Getenv("GOFLAGS"))), given...), "-coverpkg"); value != "" {
 		patterns = strings.Split(value, ",")
 	}
 	return patterns, command.directory

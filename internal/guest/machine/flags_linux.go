@@ -53,16 +53,6 @@ func buildFlags(all []string) []string {
 	return flags
 }
 
-// lastValue returns the value that a flag has in the end.
-func lastValue(flags []string, name string) string {
-	for _, flag := range slices.Backward(flags) {
-		if value, ok := strings.CutPrefix(flag, name+"="); ok {
-			return value
-		}
-	}
-	return ""
-}
-
 // withSymbols returns the flags, changed so that the linker keeps the symbols.
 func withSymbols(flags []string) []string {
 	flags = slices.Clone(flags)

@@ -137,7 +137,7 @@ func newBuild(ctx context.Context, s *start) (*build, error) {
 		return nil, err
 	}
 	b.flags = slices.Concat(buildFlags(goflags.Words(b.Toolchain.Flags)), b.flags, given)
-	if file := lastValue(b.flags, "-overlay"); file != "" && !isOurOverlay(b.Dir, file) {
+	if file := goflags.Last(b.flags, "-overlay"); file != "" && !isOurOverlay(b.Dir, file) {
 		return nil, fmt.Errorf("the flag -overlay is needed for the changed runtime: build without -overlay=%s", file)
 	}
 	b.flags = slices.DeleteFunc(b.flags, func(flag string) bool { return strings.HasPrefix(flag, "-overlay=") })

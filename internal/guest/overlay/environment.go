@@ -4,24 +4,16 @@ import (
 	"errors"
 	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/goflags"
 )
 
 // An environment is a list like [os.Environ]. A test that builds itself again needs the one with which it was
 // started: it may have changed HOME or PATH since.
 type environment []string
 
-func (e environment) get(name string) string {
-	for _, setting := range slices.Backward(e) {
-		if value, ok := strings.CutPrefix(setting, name+"="); ok {
-			return value
-		}
-	}
-	return ""
-}
+func (e environment) get(name string) string { return goflags.Last(e, name) }
 
 // goCommand returns the path of the go command.
 func (e environment) goCommand() (string, error) {

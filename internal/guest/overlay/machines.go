@@ -7,6 +7,8 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/base/module"
 )
 
 // The flags of the go command that all binaries with machines have in common, so that they share the build cache.
@@ -22,9 +24,7 @@ const FirstBuildTag = "seedbed_simtest"
 
 // IsFirstBuild reports whether the command simtest has built a binary.
 func IsFirstBuild(info *debug.BuildInfo) bool {
-	return slices.ContainsFunc(info.Settings, func(s debug.BuildSetting) bool {
-		return s.Key == "-tags" && slices.Contains(strings.Split(s.Value, ","), FirstBuildTag)
-	})
+	return slices.Contains(strings.Split(module.Setting(info, "-tags"), ","), FirstBuildTag)
 }
 
 // ForMachines is like [PrepareWith], but leaves out what only the test command needs: saved schedules are not

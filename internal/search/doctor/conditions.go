@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/sim"
 )
 
@@ -45,13 +46,8 @@ func (c Conditions) environment(env []string) []string {
 		env = append(env, fmt.Sprintf("GOMAXPROCS=%d", c.Threads))
 	}
 	if c.SeededRand {
-		settings := "randautoseed=0"
-		for _, e := range env {
-			if own, ok := strings.CutPrefix(e, "GODEBUG="); ok && own != "" {
-				settings = own + ",randautoseed=0"
-			}
-		}
-		env = append(env, "GODEBUG="+settings)
+		settings := goflags.Last(env, "GODEBUG") + ",randautoseed=0"
+		env = append(env, "GODEBUG="+strings.TrimPrefix(settings, ","))
 	}
 	return env
 }

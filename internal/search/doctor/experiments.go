@@ -3,7 +3,6 @@ package doctor
 import (
 	"context"
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 
@@ -58,10 +57,7 @@ func (b Batch) Run(ctx context.Context, s *scenarios.Scenario, config scenarios.
 func (e Examination) runInProcess(ctx context.Context, c Conditions, b Batch, take func(Line)) error {
 	b.StopClock = c.StoppedClock
 	command := e.Command(ctx, b)
-	if command.Env == nil {
-		command.Env = os.Environ()
-	}
-	command.Env = c.environment(command.Env)
+	command.Env = c.environment(command.Environ())
 	var errorText strings.Builder
 	command.Stderr = &errorText
 	out, err := command.StdoutPipe()

@@ -37,8 +37,7 @@ func newRecording(result *scenarios.Result) *recording {
 	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
 	r.natives = friend.Of(result.World).Children().Natives
 	if r.machines = result.World.HasMachines(); r.machines {
-		r.maskAddresses()
-		r.maskDirectories()
+		r.maskLogs()
 	}
 	for _, v := range result.Violations {
 		r.verdict += fmt.Sprintf("\n%s: %s", v.Checker, v.Message)
@@ -50,25 +49,16 @@ func newRecording(result *scenarios.Result) *recording {
 // heapAddress is an address of the heap of a program on a machine, as logs show it.
 var heapAddress = regexp.MustCompile(`0xcc[0-9a-f]{8,}`)
 
-// maskAddresses removes addresses from what programs on machines have logged. They differ in each run, and no
-// program behaves differently because of them.
-func (r *recording) maskAddresses() {
-	for i := range r.events {
-		if e := &r.events[i]; e.Kind == sim.NoteEvent {
-			e.Detail = heapAddress.ReplaceAllString(e.Detail, "0xcc...")
-		}
-	}
-}
-
 // sourcePath is the path of a Go file with a line number. Its first group is a tab that JSON has escaped, if one comes
 // before the path, and the second is the name of the file.
 var sourcePath = regexp.MustCompile(`(\\t)?[^\s"'=(\[,\\]*/([\w.-]+\.go:\d)`)
 
-// maskDirectories removes the directories of source files from what programs on machines have logged, so that two
-// computers can compare their hashes.
-func (r *recording) maskDirectories() {
+// maskLogs removes addresses and the directories of source files from what programs on machines have logged. They differ
+// between runs and computers, and no program behaves differently because of them.
+func (r *recording) maskLogs() {
 	for i := range r.events {
 		if e := &r.events[i]; e.Kind == sim.NoteEvent {
+			e.Detail = heapAddress.ReplaceAllString(e.Detail, "0xcc...")
 			e.Detail = sourcePath.ReplaceAllString(e.Detail, "$1$2")
 		}
 	}

@@ -219,10 +219,7 @@ func (t Tests) run(ctx context.Context, c Conditions) (testRuns, testOutput, err
 	defer os.Remove(file.Name())
 	defer file.Close()
 	command := t.Command(ctx)
-	if command.Env == nil {
-		command.Env = os.Environ()
-	}
-	command.Env = append(c.environment(command.Env),
+	command.Env = append(c.environment(command.Environ()),
 		"SEEDBED_SEED=", SeedsVariable+"="+strconv.FormatUint(t.Seeds, 10), OutVariable+"="+file.Name())
 	var printed strings.Builder
 	command.Stdout, command.Stderr = &printed, &printed

@@ -7,6 +7,7 @@ import (
 	"debug/buildinfo"
 	"strings"
 
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/search/schedules"
 )
 
@@ -17,12 +18,8 @@ func (p *packageTest) readBuild(ctx context.Context) error {
 		return err
 	}
 	p.Package = strings.TrimSuffix(info.Path, ".test")
-	settings := make(map[string]string)
-	for _, setting := range info.Settings {
-		settings[setting.Key] = setting.Value
-	}
-	if settings["-trimpath"] == "true" {
-		p.binary.Trimmed = schedules.ListTrimmedFiles(ctx, settings["-tags"])
+	if module.Setting(info, "-trimpath") == "true" {
+		p.binary.Trimmed = schedules.ListTrimmedFiles(ctx, module.Setting(info, "-tags"))
 	}
 	return nil
 }
