@@ -99,13 +99,13 @@
 // y and appends 2 to the list z. The answer has the same steps with the values read,
 // "r x 7, w y 1, append z 2"; "r x" if there was none. A list is read as "r z [1 2]". Names
 // have no spaces, values no comma before a space, and elements neither spaces nor brackets.
-// [history.Transaction] and [history.Answer] return such values.
+// history.Transaction and history.Answer return such values.
 //
 // In the answer of a transaction with several polls, a bar precedes each further one: "x=a@0 | x=b@1".
 // A record after a rebalance is marked: "x=b@1, x=a@0 rebalanced". The events "fail" and "unknown" of an
 // operation on logs may have such a value too, with the offsets and records that the client had by then.
 //
-// The call of a read or an assign may have "final":true: see [history.Input.Final].
+// The call of a read or an assign may have "final":true: see history.Input.Final.
 //
 // Reads of some models return composed values: a list is its elements,
 // separated by spaces ("a b c"), a counter is a decimal number ("42"), and a
