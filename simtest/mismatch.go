@@ -75,7 +75,7 @@ func suspects(t testing.TB) string {
 		findings, err := vetPackage(ctx)
 		switch {
 		case err != nil:
-			vetted.text = "seedbed vet finds most causes, but could not be run: " + prose.FirstLines(err.Error(), 1)
+			vetted.text = "seedbed vet finds most causes, but could not be run: " + prose.FirstLines(err.Error(), 2)
 		case len(findings) == 0:
 			vetted.text = "seedbed vet finds no cause. It does not follow calls through interfaces."
 		default:
