@@ -16,8 +16,8 @@ import (
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/vet"
-	"seedbed.example/scenarios"
 )
 
 // Exit codes.
@@ -31,7 +31,7 @@ const (
 // app is one invocation of the program.
 type app struct {
 	ctx       context.Context // ends with Ctrl-C
-	scenarios []*scenarios.Scenario
+	scenarios []*runner.Scenario
 	out, err  io.Writer // for text: see [terminal.Palette.Writer]
 	width     int       // of the terminal in columns, 0 if out is not one
 	format    string
@@ -40,7 +40,7 @@ type app struct {
 	printed   bool // a JSON object was printed
 
 	explained struct { // see neighborsOf
-		run       *scenarios.Result
+		run       *runner.Result
 		neighbors []explain.Neighbor
 	}
 
@@ -49,7 +49,7 @@ type app struct {
 }
 
 // execute runs the program for these scenarios and returns its exit code.
-func execute(ctx context.Context, known []*scenarios.Scenario, args []string, out, errOut io.Writer) int {
+func execute(ctx context.Context, known []*runner.Scenario, args []string, out, errOut io.Writer) int {
 	if vet.CalledByGo(args) {
 		vet.ServeGo()
 	}

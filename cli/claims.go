@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/claims"
-	"seedbed.example/scenarios"
 )
 
 // claimsHelp is the paragraph about claims in the help of the commands that show a repro file.
@@ -36,7 +36,7 @@ func (a *app) openClaim(name string) (savedFailure, error) {
 	if err != nil {
 		return savedFailure{}, err
 	}
-	scenario, err := scenarios.Find(a.scenarios, repro.Scenario)
+	scenario, err := runner.Find(a.scenarios, repro.Scenario)
 	if err != nil {
 		return savedFailure{}, fmt.Errorf("%s is a run of the bundled scenario %s, which this program does not have: "+
 			"open it with the seedbed command", name, repro.Scenario)

@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 )
 
 func TestClaimOfAScenarioThatTheProgramLacks(t *testing.T) {
 	const want = "claim:figure-8 is a run of the bundled scenario raft, which this program does not have"
-	own := []*scenarios.Scenario{builtin.Paxos()}
+	own := []*runner.Scenario{bundled.Paxos()}
 	for _, command := range []string{"replay", "view", "shrink"} {
 		var errOut strings.Builder
 		code := execute(t.Context(), own, []string{command, "claim:figure-8"}, io.Discard, &errOut)

@@ -9,12 +9,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/scenarios/builtin"
 )
 
 func TestCommandsAndFlagsOfTheReleaseRemain(t *testing.T) {
-	root := (&app{scenarios: builtin.All(), out: io.Discard, err: io.Discard}).rootCommand()
+	root := (&app{scenarios: bundled.All(), out: io.Discard, err: io.Discard}).rootCommand()
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	root.InitDefaultVersionFlag()

@@ -10,10 +10,10 @@ import (
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
 
@@ -127,7 +127,7 @@ func words[T ~string](all ...T) completer {
 }
 
 func (a *app) scenarioNames([]string) []row {
-	return each(a.scenarios, func(s *scenarios.Scenario) row { return row{s.ID, s.Summary} })
+	return each(a.scenarios, func(s *runner.Scenario) row { return row{s.ID, s.Summary} })
 }
 
 func (a *app) listedNames([]string) []row {
@@ -135,8 +135,8 @@ func (a *app) listedNames([]string) []row {
 }
 
 // givenScenarios returns the scenario that the arguments name, or all while there are no arguments.
-func (a *app) givenScenarios(args []string) []*scenarios.Scenario {
-	return slices.DeleteFunc(slices.Clone(a.scenarios), func(s *scenarios.Scenario) bool {
+func (a *app) givenScenarios(args []string) []*runner.Scenario {
+	return slices.DeleteFunc(slices.Clone(a.scenarios), func(s *runner.Scenario) bool {
 		return len(args) > 0 && s.ID != args[0]
 	})
 }

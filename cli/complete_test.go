@@ -4,14 +4,14 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
 )
 
 // invoke runs the command in this process, and returns what it prints to both outputs.
 func invoke(t *testing.T, code int, args ...string) string {
 	t.Helper()
 	var out strings.Builder
-	if got := execute(t.Context(), builtin.All(), args, &out, &out); got != code {
+	if got := execute(t.Context(), bundled.All(), args, &out, &out); got != code {
 		t.Errorf("%q: exit code %d, want %d:\n%s", args, got, code, &out)
 	}
 	return out.String()

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"weak"
 
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
 )
 
 // Machines have their own copies of all that package variables lead to. A copy of the context would undo half of its
@@ -17,7 +17,7 @@ func TestNoPackageVariableLeadsToTheContext(t *testing.T) {
 	value := new([64]byte)
 	kept := weak.Make(value)
 	ctx := context.WithValue(context.Background(), key{}, value)
-	if code := execute(ctx, builtin.All(), []string{"list"}, io.Discard, io.Discard); code != exitHolds {
+	if code := execute(ctx, bundled.All(), []string{"list"}, io.Discard, io.Discard); code != exitHolds {
 		t.Fatalf("exit code %d", code)
 	}
 	if runtime.GC(); kept.Value() != nil {

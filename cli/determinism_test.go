@@ -8,10 +8,10 @@ import (
 	"slices"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -51,8 +51,8 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 
 func huntInProcess(t *testing.T) *explore.Report {
 	t.Helper()
-	raft, _ := builtin.Find("raft")
-	config := scenarios.Config{Parameters: map[string]string{"faults": "chaos"}}
+	raft, _ := bundled.Find("raft")
+	config := runner.Config{Parameters: map[string]string{"faults": "chaos"}}
 	report, err := explore.Hunt{Scenario: raft, Config: config, Seeds: determinismSeeds, KeepGoing: true}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -12,12 +12,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
 
-type unknownName = scenarios.UnknownError
+type unknownName = runner.UnknownError
 
 // flagTypes describes the values of each type of flag.
 var flagTypes = map[string]string{
@@ -79,7 +79,7 @@ func hints(err error) []string {
 	if errors.Is(err, explore.ErrNoFleet) {
 		return strings.Split(strings.Replace(fleetAdvice(module.Info()), "\n\n", "\n", 1), "\n")
 	}
-	var unknown *scenarios.UnknownError
+	var unknown *runner.UnknownError
 	if !errors.As(err, &unknown) {
 		return nil
 	}

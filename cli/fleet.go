@@ -17,8 +17,8 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 const fleetExample = "nats://localhost:4222"
@@ -263,7 +263,7 @@ func (a *app) printFindings(findings []findingObject) {
 		message, _, _ := strings.Cut(f.Message, "\n")
 		fmt.Fprintf(a.out, "%s  %s: %s, %s: seeds %s\n  %s\n", a.status(f.Status), printer.Title(f.Scenario, f.Mistake), printer.Property(f.Checker, f.Kind), faults, printer.Seeds(f.Seeds), prose.Shorten(message))
 		fmt.Fprintf(a.out, "  found %s, tried last %s\n", sighted(f.First), sighted(later(f.Last, f.Held)))
-		if _, err := scenarios.Find(a.scenarios, f.Scenario); f.File != "" && err == nil {
+		if _, err := runner.Find(a.scenarios, f.Scenario); f.File != "" && err == nil {
 			fmt.Fprintf(a.out, "  %s replay %s --explain\n", self(), quote(f.File))
 		} else if f.File != "" {
 			fmt.Fprintf(a.out, "  %s: copy it to testdata/seedbed/TEST of the package, and go test runs it first\n", f.File)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // programName returns the name of the program, for help texts.
@@ -18,7 +18,7 @@ func programName() string { return strings.TrimSuffix(filepath.Base(os.Args[0]),
 // program with another name or without the scenario raft.
 func (a *app) adaptHelp(c *cobra.Command) {
 	adapt := strings.NewReplacer("  seedbed ", "  "+programName()+" ").Replace
-	if _, err := scenarios.Find(a.scenarios, "raft"); err != nil && len(a.scenarios) > 0 {
+	if _, err := runner.Find(a.scenarios, "raft"); err != nil && len(a.scenarios) > 0 {
 		c.Example = withoutLines(c.Example, "--mistake")
 		adapt = strings.NewReplacer("  seedbed ", "  "+programName()+" ", " raft", " "+a.scenarios[0].ID, "/raft-staleLeaderRead", "/"+a.scenarios[0].ID).Replace
 	}
@@ -41,7 +41,7 @@ func withoutLines(text, word string) string {
 
 // firstHunt is the example in the help of the program.
 func (a *app) firstHunt() string {
-	if _, err := scenarios.Find(a.scenarios, "raft"); err == nil {
+	if _, err := runner.Find(a.scenarios, "raft"); err == nil {
 		return "To find a bug that is injected into Raft:\n\n  seedbed hunt raft --mistake raft.staleLeaderRead"
 	}
 	return "To find a run that fails:\n\n  seedbed hunt raft"

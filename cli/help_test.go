@@ -6,16 +6,16 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 )
 
 // The examples in help texts fit the scenarios of the program.
 func TestHelpOfProgramWithoutRaft(t *testing.T) {
-	quorum, _ := builtin.Find("quorum")
+	quorum, _ := bundled.Find("quorum")
 	for _, command := range []string{"", "run", "hunt", "replay", "shrink", "list"} {
 		var out bytes.Buffer
-		if code := execute(context.Background(), []*scenarios.Scenario{quorum}, append(strings.Fields(command), "--help"), &out, &out); code != exitHolds {
+		if code := execute(context.Background(), []*runner.Scenario{quorum}, append(strings.Fields(command), "--help"), &out, &out); code != exitHolds {
 			t.Errorf("%s: exit code %d", command, code)
 		}
 		if text := out.String(); strings.Contains(text, " raft") || !strings.Contains(text, programName()) {

@@ -18,8 +18,8 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // defaultSeeds is the number of seeds that a hunt runs by default.
@@ -241,7 +241,7 @@ func (a *app) ownHunt(ctx context.Context, hunt explore.Hunt, length time.Durati
 }
 
 // workerProcess returns the command for other processes that run a scenario with machines.
-func workerProcess(s *scenarios.Scenario) func(context.Context) *exec.Cmd {
+func workerProcess(s *runner.Scenario) func(context.Context) *exec.Cmd {
 	return func(ctx context.Context) *exec.Cmd { return executor.Process(ctx, s.ID) }
 }
 
@@ -252,10 +252,10 @@ type firstFailure struct {
 	AfterRuns uint64 `json:"afterRuns"`
 	Repro     string `json:"repro"` // path of the file; "" if there is none
 
-	result *scenarios.Result // the run in the repro file; nil if that is not new
-	shrunk *shrunkObject     // nil if the run was not shrunk
-	groups *failureGroups    // nil if the hunt did not keep going
-	fixed  bool              // an earlier session found it, and now the run holds
+	result *runner.Result // the run in the repro file; nil if that is not new
+	shrunk *shrunkObject  // nil if the run was not shrunk
+	groups *failureGroups // nil if the hunt did not keep going
+	fixed  bool           // an earlier session found it, and now the run holds
 }
 
 // saveFirst shrinks the first failure, if there is one, and writes its repro file,

@@ -7,10 +7,11 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -46,7 +47,7 @@ type huntObject struct {
 	SimulatedSeconds float64              `json:"simulatedSeconds"`
 	WallSeconds      float64              `json:"wallSeconds"`
 	Injected         map[string]int       `json:"injected"`        // how often each kind of fault was injected
-	Situations       []sim.Situation      `json:"situations"`      // the states that the runs reached, and how often
+	Situations       []engine.Situation   `json:"situations"`      // the states that the runs reached, and how often
 	Evidence         []evidence.Item      `json:"evidence"`        // what the checks have examined, and what was excused
 	Figures          []strategy.Figure    `json:"figures"`         // of the strategy
 	Sweep            *strategy.Coverage   `json:"sweep,omitempty"` // how far it has come
@@ -87,7 +88,7 @@ func failingSeeds(r *explore.Report) []uint64 {
 // printHunt prints a hunt: first what failed and how to repeat it, last the
 // numbers. The command original runs the first failure as it was found; it is ""
 // if only the repro file can.
-func (a *app) printHunt(r *explore.Report, found *firstFailure, config scenarios.Config, original string) {
+func (a *app) printHunt(r *explore.Report, found *firstFailure, config runner.Config, original string) {
 	a.printer().HuntTitle(r)
 	if found != nil {
 		a.printFirstFailure(r, found, original)
@@ -144,7 +145,7 @@ func (a *app) printFirstFailure(r *explore.Report, found *firstFailure, original
 
 // mistakeParameters lists the parameters that the planted mistake has set because
 // the user has not.
-func (a *app) mistakeParameters(config scenarios.Config) string {
+func (a *app) mistakeParameters(config runner.Config) string {
 	var words []string
 	for _, s := range a.scenarios {
 		m, _ := s.Mistake(config.Mistake)

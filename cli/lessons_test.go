@@ -10,9 +10,9 @@ import (
 	"strconv"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios/builtin"
 )
 
 // The page of claims says that a hunt finds each mistake that it names. The commands of the course are run by
@@ -34,7 +34,7 @@ func TestMistakesOfTheClaimsAreFound(t *testing.T) {
 				return
 			}
 			var out bytes.Buffer
-			code := execute(t.Context(), builtin.All(), args, &out, &out)
+			code := execute(t.Context(), bundled.All(), args, &out, &out)
 			if code != exitViolated {
 				t.Errorf("exit code %d, want %d:\n%s", code, exitViolated, &out)
 			}
@@ -62,5 +62,5 @@ func failsWithStoredSeed(t *testing.T, args []string) bool {
 	if repro.Seed >= defaultSeeds {
 		return false
 	}
-	return execute(t.Context(), builtin.All(), args, io.Discard, io.Discard) == exitViolated
+	return execute(t.Context(), bundled.All(), args, io.Discard, io.Discard) == exitViolated
 }

@@ -10,9 +10,9 @@ import (
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/checklog"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/faults"
 )
 
@@ -23,11 +23,11 @@ type listedModel struct {
 }
 
 type listedScenario struct {
-	ID         string                `json:"id"`
-	Summary    string                `json:"summary"`
-	Model      string                `json:"model"`
-	Checkers   []string              `json:"checkers"`
-	Parameters []scenarios.Parameter `json:"parameters"`
+	ID         string             `json:"id"`
+	Summary    string             `json:"summary"`
+	Model      string             `json:"model"`
+	Checkers   []string           `json:"checkers"`
+	Parameters []runner.Parameter `json:"parameters"`
 }
 
 type listedMistake struct {
@@ -96,12 +96,12 @@ func (a *app) scenarioSection() section {
 	return section{
 		id: "scenarios", title: "Scenarios", use: programName() + " run SCENARIO", objects: each(a.scenarios, newListedScenario),
 		overview: func() {
-			a.printRows(each(a.scenarios, func(s *scenarios.Scenario) row { return row{s.ID, s.Summary} }))
+			a.printRows(each(a.scenarios, func(s *runner.Scenario) row { return row{s.ID, s.Summary} }))
 		},
 	}
 }
 
-func newListedScenario(s *scenarios.Scenario) listedScenario {
+func newListedScenario(s *runner.Scenario) listedScenario {
 	return listedScenario{s.ID, s.Summary, s.Model, s.Checkers, s.Parameters}
 }
 
@@ -163,13 +163,13 @@ Sections: scenarios, mistakes, strategies, profiles, faults, checkers, models, l
 				a.listSection(sections[i])
 				return nil
 			}
-			if s, err := scenarios.Find(a.scenarios, args[0]); err == nil {
+			if s, err := runner.Find(a.scenarios, args[0]); err == nil {
 				a.listScenario(s)
 				return nil
 			}
 			known := each(sections, func(s section) string { return s.id })
 			return &unknownName{What: "section or scenario", Name: args[0],
-				Known: append(known, each(a.scenarios, func(s *scenarios.Scenario) string { return s.ID })...)}
+				Known: append(known, each(a.scenarios, func(s *runner.Scenario) string { return s.ID })...)}
 		},
 	}
 }
@@ -195,7 +195,7 @@ func (a *app) listAll(sections []section) {
 }
 
 func (a *app) hasMistakes() bool {
-	return slices.ContainsFunc(a.scenarios, func(s *scenarios.Scenario) bool { return len(s.Mistakes) > 0 })
+	return slices.ContainsFunc(a.scenarios, func(s *runner.Scenario) bool { return len(s.Mistakes) > 0 })
 }
 
 func (a *app) listSection(s section) {
@@ -211,7 +211,7 @@ func (a *app) listSection(s section) {
 	}
 }
 
-func (a *app) listScenario(s *scenarios.Scenario) {
+func (a *app) listScenario(s *runner.Scenario) {
 	if a.json() {
 		a.print(struct {
 			listedScenario
@@ -221,7 +221,7 @@ func (a *app) listScenario(s *scenarios.Scenario) {
 	}
 	fmt.Fprintf(a.out, "%s\n\n", strings.TrimSuffix(a.paint.Bold.Sprint(s.ID)+": "+s.Summary, ": "))
 	a.printTitle("Parameters", "--set NAME=VALUE")
-	a.printRows(each(s.Parameters, func(p scenarios.Parameter) row {
+	a.printRows(each(s.Parameters, func(p runner.Parameter) row {
 		return row{strings.TrimSuffix(p.ID+"="+p.Default, "="), p.Summary + ": " + p.Range()}
 	}))
 	if len(s.Mistakes) > 0 {

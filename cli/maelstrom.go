@@ -15,9 +15,9 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 )
 
 // By default a test makes so many runs, or as many as fit in the time that Maelstrom needs for one.
@@ -28,7 +28,7 @@ const (
 
 // A maelstromTest is a test of a program that speaks Maelstrom's protocol.
 type maelstromTest struct {
-	parameters scenarios.Values // without the program
+	parameters runner.Values // without the program
 	bin        string
 	args       []string
 	race       bool
@@ -189,10 +189,10 @@ func (a *app) testMaelstrom(ctx context.Context, t *maelstromTest) (*maelstromRe
 }
 
 // addMaelstrom makes the scenario with these parameters known.
-func (a *app) addMaelstrom(parameters scenarios.Values) (*scenarios.Scenario, error) {
+func (a *app) addMaelstrom(parameters runner.Values) (*runner.Scenario, error) {
 	s, err := maelstrom.Scenario(parameters)
 	if err == nil {
-		a.scenarios = append([]*scenarios.Scenario{s}, a.scenarios...)
+		a.scenarios = append([]*runner.Scenario{s}, a.scenarios...)
 	}
 	return s, err
 }
@@ -221,7 +221,7 @@ func (a *app) huntWithFigures(ctx context.Context, hunt explore.Hunt, length tim
 ) (*explore.Report, []maelstrom.Figures, error) {
 	var mu sync.Mutex
 	bySeed := make(map[uint64]maelstrom.Figures)
-	hunt.Observe = func(r *scenarios.Result) {
+	hunt.Observe = func(r *runner.Result) {
 		if f, ok := maelstrom.FiguresOf(r); ok && r.Verdict == checkers.Holds {
 			mu.Lock()
 			defer mu.Unlock()

@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 )
 
 // maelstromFlags are the flags that describe a test. All but overlap are those of Maelstrom.
@@ -52,7 +52,7 @@ func (f *maelstromFlags) define(flags *pflag.FlagSet) {
 }
 
 // parameters returns those of the scenario, except for the program.
-func (f *maelstromFlags) parameters() (scenarios.Values, error) {
+func (f *maelstromFlags) parameters() (runner.Values, error) {
 	clients, err := f.clients()
 	err = errors.Join(
 		oneOf("workload", f.workload, maelstrom.Workloads()),
@@ -73,7 +73,7 @@ func (f *maelstromFlags) parameters() (scenarios.Values, error) {
 		err = errors.Join(err, oneOf("nemesis", nemesis, []string{"partition", "outage"}))
 	}
 	seconds := func(n float64) string { return time.Duration(n * float64(time.Second)).String() }
-	parameters := scenarios.Values{
+	parameters := runner.Values{
 		"workload": f.workload, "nodes": strconv.Itoa(f.nodes), "clients": strconv.Itoa(clients),
 		"span": seconds(float64(f.timeLimit)), "operations": fmt.Sprint(int(math.Ceil(f.rate * float64(f.timeLimit)))),
 		"latency": (time.Duration(f.latency) * time.Millisecond).String(), "latency-dist": f.distribution,
@@ -115,7 +115,7 @@ func oneOf(what, name string, known []string) error {
 }
 
 // parametersOf returns the parameters for the flags of a challenge.
-func parametersOf(args []string) scenarios.Values {
+func parametersOf(args []string) runner.Values {
 	var f maelstromFlags
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
 	f.define(flags)
@@ -128,8 +128,8 @@ func parametersOf(args []string) scenarios.Values {
 }
 
 // withProgram adds the program of the nodes to parameters.
-func withProgram(parameters scenarios.Values, source maelstrom.Source, args []string, race bool) scenarios.Values {
-	all := scenarios.Values{"directory": source.Directory, "package": source.Package, "arguments": "", "race": "no"}
+func withProgram(parameters runner.Values, source maelstrom.Source, args []string, race bool) runner.Values {
+	all := runner.Values{"directory": source.Directory, "package": source.Package, "arguments": "", "race": "no"}
 	if source.Executable != "" {
 		all["executable"] = source.Executable
 	}

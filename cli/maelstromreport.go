@@ -9,9 +9,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 )
 
 // A maelstromResult is what a [maelstromTest] has found.
@@ -20,7 +20,7 @@ type maelstromResult struct {
 	report  *explore.Report
 	figures []maelstrom.Figures // of each run
 	found   *firstFailure
-	shown   *scenarios.Result // a recorded run, or nil
+	shown   *runner.Result // a recorded run, or nil
 }
 
 // measured reports whether there are figures that mean something.
@@ -160,7 +160,7 @@ func (a *app) printMaelstromFailure(r *maelstromResult) {
 }
 
 // printStory prints the violation of a recorded run, and the messages that have led to it.
-func (a *app) printStory(r *scenarios.Result) {
+func (a *app) printStory(r *runner.Result) {
 	a.printer().Violations(r.Violations[:min(len(r.Violations), 1)])
 	lines, omitted := maelstrom.Story(r)
 	if len(lines) > 0 {

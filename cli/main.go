@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"seedbed.example/internal/command/invocation"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 )
 
@@ -19,5 +20,9 @@ func Main(known ...*scenarios.Scenario) {
 		<-ctx.Done()
 		stop() // the first Ctrl-C or SIGTERM ends a hunt, which still reports; a second one ends the program
 	}()
-	os.Exit(execute(ctx, known, os.Args[1:], os.Stdout, os.Stderr))
+	var inner []*runner.Scenario
+	for _, s := range known {
+		inner = append(inner, s.Inner())
+	}
+	os.Exit(execute(ctx, inner, os.Args[1:], os.Stdout, os.Stderr))
 }

@@ -16,7 +16,7 @@ import (
 
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/variables"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
 )
 
 // A vocabulary has the commands and flags that a page may name.
@@ -26,7 +26,7 @@ type vocabulary struct {
 }
 
 func newVocabulary(t *testing.T) vocabulary {
-	root := (&app{scenarios: builtin.All(), out: io.Discard, err: io.Discard}).rootCommand()
+	root := (&app{scenarios: bundled.All(), out: io.Discard, err: io.Discard}).rootCommand()
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	root.InitDefaultVersionFlag()

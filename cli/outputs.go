@@ -8,12 +8,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 )
 
 // outputs is what run and replay write about a run besides its verdict.
@@ -59,8 +58,8 @@ func (o *outputs) check(inputs ...string) error {
 
 // writeOutputs writes the files that were asked for. After an error it removes the
 // file from o, so that the report doesn't name it.
-func (a *app) writeOutputs(o *outputs, r *scenarios.Result) error {
-	r = friend.Of(r).Listed()
+func (a *app) writeOutputs(o *outputs, r *runner.Result) error {
+	r = r.Listed()
 	return errors.Join(
 		writeOutput("--trace", &o.trace, func(w io.Writer) error { return export.WriteTrace(w, o.trace, r) }),
 		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),
@@ -69,11 +68,11 @@ func (a *app) writeOutputs(o *outputs, r *scenarios.Result) error {
 	)
 }
 
-func (a *app) writeDisks(o *outputs, r *scenarios.Result) error {
+func (a *app) writeDisks(o *outputs, r *runner.Result) error {
 	if o.disks == "" {
 		return nil
 	}
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err == nil {
 		err = triage.WriteDisks(a.ctx, scenario, r, o.disks)
 	}
@@ -84,8 +83,8 @@ func (a *app) writeDisks(o *outputs, r *scenarios.Result) error {
 	return nil
 }
 
-func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+func (a *app) writePage(w io.Writer, r *runner.Result) error {
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return err
 	}
@@ -94,8 +93,8 @@ func (a *app) writePage(w io.Writer, r *scenarios.Result) error {
 	return shown.Write(a.ctx, w)
 }
 
-func (a *app) writePostMortem(w io.Writer, r *scenarios.Result) error {
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+func (a *app) writePostMortem(w io.Writer, r *runner.Result) error {
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return err
 	}

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // replayed returns what the command says about a repro file with this text.
-func replayed(t *testing.T, known []*scenarios.Scenario, text string, flags ...string) string {
+func replayed(t *testing.T, known []*runner.Scenario, text string, flags ...string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "edited.json")
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
@@ -61,7 +61,7 @@ func TestReplayOfEditedFile(t *testing.T) {
 					t.Fatalf("the file has no %s", c.edits[i])
 				}
 			}
-			if got := replayed(t, builtin.All(), edited, c.flags...); !strings.Contains(got, c.want) {
+			if got := replayed(t, bundled.All(), edited, c.flags...); !strings.Contains(got, c.want) {
 				t.Errorf("want %q:\n%s", c.want, got)
 			}
 		})
@@ -70,9 +70,9 @@ func TestReplayOfEditedFile(t *testing.T) {
 
 func TestReplayWithTheSameEventsAndAnotherVerdict(t *testing.T) {
 	const text = `{"seedbed-repro":2,"scenario":"idle","seed":1,"plan":[],"violation":{"checker":"assertions"},"traceHash":"HASH"}`
-	idle := []*scenarios.Scenario{scenarios.New("idle", func(w *sim.World) scenarios.Setup {
+	idle := []*runner.Scenario{runner.New("idle", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) {})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})}
 	first := replayed(t, idle, strings.Replace(text, "HASH", "0000000000000000", 1))
 	hash := regexp.MustCompile("trace hash ([0-9a-f]{16})").FindStringSubmatch(first)
@@ -88,12 +88,12 @@ func TestReplayWithTheSameEventsAndAnotherVerdict(t *testing.T) {
 // If two runs of a file differ, its trace hash says nothing about changes.
 func TestReplayOfNondeterministicCode(t *testing.T) {
 	runs := 0
-	counter := []*scenarios.Scenario{scenarios.New("counter", func(w *sim.World) scenarios.Setup {
+	counter := []*runner.Scenario{runner.New("counter", func(w *sim.World) runner.Setup {
 		runs++
 		for range runs {
 			w.Go("client", func(p *sim.Process) {})
 		}
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})}
 	got := replayed(t, counter, `{"seedbed-repro":2,"scenario":"counter","seed":1,"plan":[],"violation":null,"traceHash":"0000000000000000"}`)
 	if !strings.Contains(got, "Inconclusive: two runs of this file differ, so the code is not deterministic.") || strings.Contains(got, "changed") {

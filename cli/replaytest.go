@@ -12,10 +12,10 @@ import (
 	"seedbed.example/internal/base/textfile"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/testrun"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/source"
-	"seedbed.example/scenarios"
 )
 
 // testObject is a replay with go test as JSON.
@@ -32,7 +32,7 @@ type testObject struct {
 type savedFailure struct {
 	repro    *store.Repro // nil if only the test can read it, as it can the input of a fuzz test
 	test     *testrun.File
-	scenario *scenarios.Scenario
+	scenario *runner.Scenario
 	lesson   *course.Lesson // whose worlds are the test, or nil
 }
 
@@ -56,7 +56,7 @@ func (a *app) openSaved(path string) (savedFailure, error) {
 		return ofLesson, nil
 	}
 	saved.repro = repro
-	saved.scenario, err = scenarios.Find(a.scenarios, repro.Scenario)
+	saved.scenario, err = runner.Find(a.scenarios, repro.Scenario)
 	if saved.test != nil {
 		saved.test.RestoreNames(repro.Scenario)
 		return saved, nil

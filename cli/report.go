@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -25,7 +25,7 @@ type runObject struct {
 	Seed             uint64               `json:"seed"`
 	SeedText         string               `json:"seedText"` // `seed` as a string
 	Mistake          string               `json:"mistake,omitempty"`
-	Parameters       scenarios.Values     `json:"parameters"`
+	Parameters       runner.Values        `json:"parameters"`
 	Verdict          checkers.Verdict     `json:"verdict"`
 	Reason           string               `json:"reason,omitempty"` // why the verdict is unknown
 	Violations       []checkers.Violation `json:"violations"`
@@ -55,7 +55,7 @@ type replayObject struct {
 	Conclusion      string                 `json:"conclusion,omitempty"` // why the file passes, and what that may not show
 }
 
-func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) runObject {
+func (a *app) newRunObject(r *runner.Result, wall time.Duration, o outputs) runObject {
 	object := runObject{
 		Scenario: r.Scenario, Seed: r.Config.Seed, SeedText: exact(r.Config.Seed), Mistake: r.Config.Mistake, Parameters: r.Values,
 		Verdict: r.Verdict, Reason: r.Reason, Violations: emptyNotNull(r.Violations), TraceHash: r.Hash,
@@ -63,7 +63,7 @@ func (a *app) newRunObject(r *scenarios.Result, wall time.Duration, o outputs) r
 		SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: wall.Seconds(), Plan: emptyNotNull(r.Plan),
 	}
 	if o.explain {
-		told := friend.Of(r).Listed()
+		told := r.Listed()
 		object.Explanation = explain.Run(told, a.neighborsOf(told)...)
 	}
 	return object
@@ -80,25 +80,25 @@ func emptyNotNull[S ~[]E, E any](s S) S {
 
 // recorded returns a violated run with its trace: it runs again if it was not
 // recorded. Other runs are returned as they are.
-func (a *app) recorded(r *scenarios.Result) *scenarios.Result {
+func (a *app) recorded(r *runner.Result) *runner.Result {
 	if r.Verdict != checkers.Violated {
 		return r
 	}
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return r
 	}
 	again, err := triage.Record(a.ctx, scenario, r)
-	if err != nil || again.Hash != friend.Of(r).Listed().Hash { // the scenario is not deterministic
+	if err != nil || again.Hash != r.Listed().Hash { // the scenario is not deterministic
 		return r
 	}
 	return again
 }
 
 // recordedPlan is like recorded for the run of a pair that follows a plan.
-func (a *app) recordedPlan(r *scenarios.Result) *scenarios.Result {
-	planned := friend.Of(r).Planned()
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+func (a *app) recordedPlan(r *runner.Result) *runner.Result {
+	planned := r.Planned()
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err != nil || planned.Verdict != checkers.Violated || planned.World.Trace() != nil {
 		return planned
 	}
@@ -112,11 +112,11 @@ func (a *app) recordedPlan(r *scenarios.Result) *scenarios.Result {
 }
 
 // neighborsOf returns the neighbors of a recorded failure. Its explanation and its page share them.
-func (a *app) neighborsOf(r *scenarios.Result) []explain.Neighbor {
+func (a *app) neighborsOf(r *runner.Result) []explain.Neighbor {
 	if a.explained.run == r {
 		return a.explained.neighbors
 	}
-	scenario, err := scenarios.Find(a.scenarios, r.Scenario)
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
 	if err != nil {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (a *app) neighborsOf(r *scenarios.Result) []explain.Neighbor {
 }
 
 // printRun prints a run: first what failed and why, last the numbers.
-func (a *app) printRun(r *scenarios.Result, o outputs) {
+func (a *app) printRun(r *runner.Result, o outputs) {
 	a.printer().RunTitle(r)
 	if o.explain {
 		r = a.recorded(r)
@@ -137,7 +137,7 @@ func (a *app) printRun(r *scenarios.Result, o outputs) {
 
 // printWithoutStory prints the violations of a run and its faults. A list of steps has no plan to print, so these are of
 // the run from which it was made.
-func (a *app) printWithoutStory(r *scenarios.Result) {
+func (a *app) printWithoutStory(r *runner.Result) {
 	r = a.recordedPlan(r)
 	a.printer().Violations(r.Violations)
 	a.printLead(r)
@@ -149,30 +149,30 @@ func (a *app) printWithoutStory(r *scenarios.Result) {
 }
 
 // printLead prints the cause of a failure whose violation is only a symptom.
-func (a *app) printLead(r *scenarios.Result) {
+func (a *app) printLead(r *runner.Result) {
 	var neighbors []explain.Neighbor
-	if r.World.HasMachines() { // only the cause in a program's output needs a run that passes
+	if host.Of(r.World).HasMachines() { // only the cause in a program's output needs a run that passes
 		neighbors = a.neighborsOf(r)
 	}
 	a.printer().Lead(r, neighbors)
 }
 
 // printExplanation prints how a run happened, and the mistake planted in it.
-func (a *app) printExplanation(r *scenarios.Result) {
+func (a *app) printExplanation(r *runner.Result) {
 	if maelstrom.Ran(r) {
 		a.printStory(r)
 		return
 	}
-	scenario, _ := scenarios.Find(a.scenarios, r.Scenario) // without it, only the mistake is left out
+	scenario, _ := runner.Find(a.scenarios, r.Scenario) // without it, only the mistake is left out
 	a.printer().Explanation(scenario, r, a.neighborsOf(r))
 }
 
 // printFaults prints the faults of a run that began before its violation.
-func (a *app) printFaults(r *scenarios.Result) {
+func (a *app) printFaults(r *runner.Result) {
 	violatedAt := explain.ViolatedAt(r)
 	plan := explain.WithoutPacing(r.Plan)
 	begun := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
-		return friend.Of(r).Timed(e).At > violatedAt
+		return r.Timed(e).At > violatedAt
 	})
 	others := explain.UnplannedFaults(r)
 	if len(begun) > 0 {

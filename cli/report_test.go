@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -33,7 +33,7 @@ func TestReportOfViolationWithoutPlan(t *testing.T) {
 		}, healthy},
 	} {
 		t.Run(name, func(t *testing.T) {
-			scenario := &scenarios.Scenario{ID: "broken", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+			scenario := &runner.Scenario{ID: "broken", Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 				server := w.Serve("server", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 				w.Go("client", func(p *sim.Process) {
 					p.Send(server, "hello")
@@ -41,10 +41,10 @@ func TestReportOfViolationWithoutPlan(t *testing.T) {
 					p.Always("holds", false)
 				})
 				c.disturb(w)
-				return scenarios.Setup{Span: 5 * time.Second, Faults: "calm"}
+				return runner.Setup{Span: 5 * time.Second, Faults: "calm"}
 			}}
 			var out bytes.Buffer
-			if code := execute(context.Background(), []*scenarios.Scenario{scenario}, []string{"run", "broken"}, &out, &out); code != exitViolated {
+			if code := execute(context.Background(), []*runner.Scenario{scenario}, []string{"run", "broken"}, &out, &out); code != exitViolated {
 				t.Fatalf("exit code %d:\n%s", code, &out)
 			}
 			if !strings.Contains(out.String(), c.want) || strings.Contains(out.String(), healthy) != (c.want == healthy) {

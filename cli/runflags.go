@@ -11,8 +11,8 @@ import (
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -34,11 +34,11 @@ func (r *request) flags(c *cobra.Command) {
 }
 
 // resolve finds the scenario and turns the flags into a configuration.
-func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Config, error) {
+func (r *request) resolve(a *app, id string) (*runner.Scenario, runner.Config, error) {
 	all := a.scenarios
-	scenario, err := scenarios.Find(all, id)
+	scenario, err := runner.Find(all, id)
 	if err != nil {
-		return nil, scenarios.Config{}, err
+		return nil, runner.Config{}, err
 	}
 	assignments := slices.Clip(r.set)
 	if r.nodes != "" {
@@ -47,7 +47,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 	if r.faults != "" {
 		assignments = append(assignments, "faults="+r.faults)
 	}
-	config, err := interruptible(a.ctx, func() (scenarios.Config, error) {
+	config, err := interruptible(a.ctx, func() (runner.Config, error) {
 		config, notes, err := runspec.ReadParameters(assignments)
 		for _, note := range notes {
 			fmt.Fprintln(a.err, "seedbed:", note)
@@ -66,7 +66,7 @@ func (r *request) resolve(a *app, id string) (*scenarios.Scenario, scenarios.Con
 }
 
 // mistake returns the mistake to plant, "" for none.
-func (r *request) mistake(all []*scenarios.Scenario, in *scenarios.Scenario) (string, error) {
+func (r *request) mistake(all []*runner.Scenario, in *runner.Scenario) (string, error) {
 	switch len(r.mistakes) {
 	case 0:
 		return "", nil

@@ -15,7 +15,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // shrunkObject is the result of shrinking a run as JSON.
@@ -152,7 +152,7 @@ func (a *app) triage(ctx context.Context, how triage.Triage, f triage.Failure) (
 		display = a.newLog()
 	}
 	how.Shrink.CountChoices = true
-	how.Shrink.Announce = func(r *scenarios.Result) {
+	how.Shrink.Announce = func(r *runner.Result) {
 		first := r.Violations[0]
 		fmt.Fprintf(a.err, "Seed %d fails, and is being shrunk. Ctrl-C keeps the smallest run so far.\n"+
 			"    %s: %s\n", r.Config.Seed, explain.CheckTitle(first.Checker), prose.Shorten(prose.FirstLines(first.Message, 1)))

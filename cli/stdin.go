@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/maelstrom"
-	"seedbed.example/scenarios"
 )
 
 // interruptible calls read, which may wait for a terminal or a pipe, and returns early after Ctrl-C. The command is
@@ -34,7 +34,7 @@ func (a *app) openRepro(path string) (*store.Repro, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, unknown := scenarios.Find(a.scenarios, repro.Scenario); unknown != nil && repro.Scenario == maelstrom.ID {
+	if _, unknown := runner.Find(a.scenarios, repro.Scenario); unknown != nil && repro.Scenario == maelstrom.ID {
 		if err := a.addMaelstromOf(repro, path); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}

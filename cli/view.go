@@ -14,7 +14,7 @@ import (
 
 	"seedbed.example/internal/base/filename"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 func (a *app) viewCommand() *cobra.Command {
@@ -38,7 +38,7 @@ The page is one file, which can be mailed or attached to a CI run.
 		Args: one("a repro file or a scenario", "seedbed view raft"),
 		RunE: func(c *cobra.Command, args []string) error {
 			inner := run
-			if _, err := scenarios.Find(a.scenarios, args[0]); err != nil {
+			if _, err := runner.Find(a.scenarios, args[0]); err != nil {
 				_, missing := os.Stat(args[0])
 				if missing != nil && args[0] != "-" && !namesClaim(args[0]) {
 					return err

@@ -16,11 +16,11 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"seedbed.example/examples/register"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
 )
@@ -59,7 +59,7 @@ func serve(address string) {
 func work(address string) {
 	fleet, err := connect(context.Background(), address)
 	if err == nil {
-		err = fleet.Work(context.Background(), explore.Worker{Scenarios: builtin.All(), Workers: 1, Log: func(string, ...any) {}})
+		err = fleet.Work(context.Background(), explore.Worker{Scenarios: bundled.All(), Workers: 1, Log: func(string, ...any) {}})
 	}
 	panic(err)
 }
@@ -131,7 +131,7 @@ func TestKilledWorkersAndServer(t *testing.T) {
 	listener.Close()
 	server := start(t, "server", address, dir)
 	h := explore.Hunt{
-		Scenario: builtin.Paxos(), Config: scenarios.Config{Mistake: "paxos.acceptKeepsPromise"}, From: 5000, Seeds: 10_000, KeepGoing: true,
+		Scenario: bundled.Paxos(), Config: scenarios.Config{Mistake: "paxos.acceptKeepsPromise"}, From: 5000, Seeds: 10_000, KeepGoing: true,
 	}
 	if testing.Short() { // for the race detector, with which this hunt still lasts long enough for the kills
 		h.Seeds /= 5
@@ -183,9 +183,9 @@ func TestSharedTest(t *testing.T) {
 // Later hunts say what has become of a finding.
 func TestFindings(t *testing.T) {
 	fleet := embedded(t)
-	w := &explore.Worker{Scenarios: builtin.All(), Log: t.Logf}
+	w := &explore.Worker{Scenarios: bundled.All(), Log: t.Logf}
 	hunt := func(from uint64) *store.Finding {
-		h := explore.Hunt{Scenario: builtin.CRDT(), Config: scenarios.Config{Mistake: "crdt.mergeNotCommutative"}, From: from, Seeds: 4}
+		h := explore.Hunt{Scenario: bundled.CRDT(), Config: scenarios.Config{Mistake: "crdt.mergeNotCommutative"}, From: from, Seeds: 4}
 		alone := h
 		alone.KeepGoing = true
 		got, err := fleet.Run(t.Context(), h, w)
@@ -222,12 +222,12 @@ func TestFindings(t *testing.T) {
 // Those who start the same hunt at the same time share it.
 func TestStartedTwice(t *testing.T) {
 	fleet := embedded(t)
-	h := explore.Hunt{Scenario: builtin.Outbox(), Seeds: 1000, KeepGoing: true}
+	h := explore.Hunt{Scenario: bundled.Outbox(), Seeds: 1000, KeepGoing: true}
 	want := summary(mustRun(t, h))
 	var running sync.WaitGroup
 	for range 3 {
 		running.Go(func() {
-			got, err := fleet.Run(t.Context(), h, &explore.Worker{Scenarios: builtin.All(), Workers: 1, Log: t.Logf})
+			got, err := fleet.Run(t.Context(), h, &explore.Worker{Scenarios: bundled.All(), Workers: 1, Log: t.Logf})
 			if err != nil {
 				t.Error(err)
 			} else if diff := cmp.Diff(want, summary(got)); diff != "" {
@@ -250,7 +250,7 @@ func TestStartedTwice(t *testing.T) {
 // A hunt can be canceled, and started again.
 func TestCancel(t *testing.T) {
 	fleet := embedded(t)
-	h := explore.Hunt{Scenario: builtin.Lock(), Seeds: 100_000}
+	h := explore.Hunt{Scenario: bundled.Lock(), Seeds: 100_000}
 	h.Progress = func(r *explore.Report) {
 		if r.Runs == 0 {
 			return
@@ -260,7 +260,7 @@ func TestCancel(t *testing.T) {
 		}
 	}
 	for range 2 {
-		if report, err := fleet.Run(t.Context(), h, &explore.Worker{Scenarios: builtin.All(), Log: t.Logf}); err == nil || err.Error() != "the hunt was canceled" {
+		if report, err := fleet.Run(t.Context(), h, &explore.Worker{Scenarios: bundled.All(), Log: t.Logf}); err == nil || err.Error() != "the hunt was canceled" {
 			t.Errorf("%v, %v", report, err)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // An order is all that a worker must know of a hunt.
@@ -295,7 +295,7 @@ func (h *hunt) get(ctx context.Context, subject string) (*jetstream.RawStreamMsg
 }
 
 // runs returns the hunt for one of the known scenarios.
-func (h *hunt) runs(known []*scenarios.Scenario) (explore.Hunt, error) {
+func (h *hunt) runs(known []*runner.Scenario) (explore.Hunt, error) {
 	runs, err := explore.HuntOf(h.HuntSpec, known)
 	runs.KeepGoing = true
 	return runs, err

@@ -12,8 +12,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -26,10 +26,10 @@ func (idle) Start(sim.Env)                   {}
 func (idle) Receive(sim.NodeID, sim.Message) {}
 
 // failing returns a scenario whose check finds these violations in each run.
-func failing(found ...checkers.Violation) *scenarios.Scenario {
-	return scenarios.New("failing", func(w *sim.World) scenarios.Setup {
+func failing(found ...checkers.Violation) *runner.Scenario {
+	return runner.New("failing", func(w *sim.World) runner.Setup {
 		w.AddNode("server", func() sim.Node { return idle{} })
-		return scenarios.Setup{Faults: "crash", Check: func() (checkers.Verdict, []checkers.Violation) {
+		return runner.Setup{Faults: "crash", Check: func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.VerdictOf(append([]checkers.Violation(nil), found...))
 		}}
 	})
@@ -41,7 +41,7 @@ func runApart(t *testing.T, fleet explore.Fleet, h explore.Hunt) *explore.Report
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error)
 	go func() {
-		err := fleet.Work(ctx, explore.Worker{Scenarios: []*scenarios.Scenario{h.Scenario}, Workers: 1, Log: t.Logf})
+		err := fleet.Work(ctx, explore.Worker{Scenarios: []*runner.Scenario{h.Scenario}, Workers: 1, Log: t.Logf})
 		stop()
 		ended <- err
 	}()
@@ -243,10 +243,10 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 	s := failing(checkers.Violation{Checker: "known"})
 	hunts := []explore.Hunt{
 		{}, {Ignore: regexp.MustCompile("known")}, {From: 1}, {Strategy: "any"},
-		{Domains: []string{"network"}}, {Config: scenarios.Config{Plan: faults.Plan{}}},
-		{Config: scenarios.Config{Plan: largePlan}}, {Config: scenarios.Config{Guard: true}},
-		{Config: scenarios.Config{EventLimit: 1000}},
-		{Config: scenarios.Config{Parameters: map[string]string{"span": "1s"}}},
+		{Domains: []string{"network"}}, {Config: runner.Config{Plan: faults.Plan{}}},
+		{Config: runner.Config{Plan: largePlan}}, {Config: runner.Config{Guard: true}},
+		{Config: runner.Config{EventLimit: 1000}},
+		{Config: runner.Config{Parameters: map[string]string{"span": "1s"}}},
 	}
 	want := make(map[string]store.HuntSpec)
 	for _, h := range hunts {
@@ -254,13 +254,13 @@ func TestWorkersGetTheWholeHunt(t *testing.T) {
 		joined, _ := mustJoin(t, c, h)
 		want[joined.id] = h.Define()
 	}
-	worker := explore.Worker{Scenarios: []*scenarios.Scenario{s}, Log: t.Logf}
+	worker := explore.Worker{Scenarios: []*runner.Scenario{s}, Log: t.Logf}
 	open, err := c.open(t.Context(), worker, make(map[string]bool))
 	if err != nil || len(open) != len(hunts) {
 		t.Fatalf("a worker finds %d of %d hunts, %v", len(open), len(hunts), err)
 	}
 	for _, h := range open {
-		runs, err := h.runs([]*scenarios.Scenario{s})
+		runs, err := h.runs([]*runner.Scenario{s})
 		if diff := cmp.Diff(want[h.id], runs.Define()); err != nil || diff != "" {
 			t.Errorf("%v; -started +worker:\n%s", err, diff)
 		}

@@ -12,15 +12,15 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
-func programs(tags string) *scenarios.Scenario {
-	return scenarios.New("programs", func(w *sim.World) scenarios.Setup {
+func programs(tags string) *runner.Scenario {
+	return runner.New("programs", func(w *sim.World) runner.Setup {
 		w.Program("a", sim.Command{Dir: "../sim/machinetest", Package: "./testdata/program", Args: []string{"serve"}, Tags: tags})
-		return scenarios.Setup{Faults: "crash"}
+		return runner.Setup{Faults: "crash"}
 	})
 }
 
@@ -29,20 +29,20 @@ func TestOnlyWorkersWithTheSameBuildsRunPrograms(t *testing.T) {
 }
 
 func TestOnlyWorkersWithTheSameFilesRunNativePrograms(t *testing.T) {
-	script := func(text string) *scenarios.Scenario {
+	script := func(text string) *runner.Scenario {
 		path := filepath.Join(t.TempDir(), "server.py")
 		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		return scenarios.New("programs", func(w *sim.World) scenarios.Setup {
+		return runner.New("programs", func(w *sim.World) runner.Setup {
 			w.Program("a", sim.Command{Executable: path})
-			return scenarios.Setup{Faults: "crash"}
+			return runner.Setup{Faults: "crash"}
 		})
 	}
 	testSameBuilds(t, script("import time; time.sleep(100)"), script("import time; time.sleep(200)"))
 }
 
-func testSameBuilds(t *testing.T, own, different *scenarios.Scenario) {
+func testSameBuilds(t *testing.T, own, different *runner.Scenario) {
 	c := embedded(t).(*client)
 	h := explore.Hunt{Scenario: own, Seeds: 40}
 	want := summary(mustRun(t, h))
@@ -50,7 +50,7 @@ func testSameBuilds(t *testing.T, own, different *scenarios.Scenario) {
 	mustJoin(t, c, h)
 	var logged string
 	other := explore.Worker{
-		Scenarios: []*scenarios.Scenario{different},
+		Scenarios: []*runner.Scenario{different},
 		Log:       func(format string, args ...any) { logged += fmt.Sprintf(format, args...) },
 	}
 	open, err := c.open(t.Context(), other, make(map[string]bool))
@@ -61,7 +61,7 @@ func testSameBuilds(t *testing.T, own, different *scenarios.Scenario) {
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() {
-		done <- c.Work(ctx, explore.Worker{Scenarios: []*scenarios.Scenario{h.Scenario}, Workers: 1, Log: t.Logf})
+		done <- c.Work(ctx, explore.Worker{Scenarios: []*runner.Scenario{h.Scenario}, Workers: 1, Log: t.Logf})
 	}()
 	defer func() { stop(); <-done }()
 	got, err := c.Run(t.Context(), h, nil)

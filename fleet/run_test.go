@@ -13,8 +13,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -22,13 +22,13 @@ import (
 type changingWorld struct {
 	broken atomic.Bool
 	runs   atomic.Int64
-	before func(run int64, setup *scenarios.Setup) // may be nil
+	before func(run int64, setup *runner.Setup) // may be nil
 }
 
 func (c *changingWorld) hunt(seeds uint64) explore.Hunt {
-	return explore.Hunt{Seeds: seeds, Scenario: scenarios.New("changing", func(w *sim.World) scenarios.Setup {
+	return explore.Hunt{Seeds: seeds, Scenario: runner.New("changing", func(w *sim.World) runner.Setup {
 		w.Go("p", func(p *sim.Process) { p.Always("it works", !c.broken.Load()) })
-		setup := scenarios.Setup{Faults: "calm"}
+		setup := runner.Setup{Faults: "calm"}
 		if c.before != nil {
 			c.before(c.runs.Add(1), &setup)
 		}
@@ -37,7 +37,7 @@ func (c *changingWorld) hunt(seeds uint64) explore.Hunt {
 }
 
 func workerFor(h explore.Hunt) *explore.Worker {
-	return &explore.Worker{Scenarios: []*scenarios.Scenario{h.Scenario}, Workers: 1, Log: func(string, ...any) {}}
+	return &explore.Worker{Scenarios: []*runner.Scenario{h.Scenario}, Workers: 1, Log: func(string, ...any) {}}
 }
 
 func dialed(t *testing.T, address string) *client {
@@ -128,7 +128,7 @@ func TestFailuresOutlastWhatEndsTheirRange(t *testing.T) {
 
 			ctx, stop := context.WithCancel(t.Context())
 			defer stop()
-			ending := changingWorld{before: func(run int64, setup *scenarios.Setup) {
+			ending := changingWorld{before: func(run int64, setup *runner.Setup) {
 				switch {
 				case run != 100:
 				case end == "error":
@@ -156,7 +156,7 @@ func TestFailuresOutlastWhatEndsTheirRange(t *testing.T) {
 }
 
 func TestErrorThatShowsOnlyWhileRangesAreSizedIsStored(t *testing.T) {
-	once := changingWorld{before: func(run int64, setup *scenarios.Setup) {
+	once := changingWorld{before: func(run int64, setup *runner.Setup) {
 		if run == 2 { // the first only builds the world
 			setup.Faults = "no such profile"
 		}
@@ -188,7 +188,7 @@ func TestErrorOfAGuestReachesAllMembers(t *testing.T) {
 		})
 	}
 	joined.Wait()
-	faulty := changingWorld{before: func(run int64, setup *scenarios.Setup) {
+	faulty := changingWorld{before: func(run int64, setup *runner.Setup) {
 		if run > 1 { // the first only builds the world
 			setup.Faults = "no such profile"
 		}

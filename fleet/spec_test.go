@@ -9,22 +9,22 @@ import (
 
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // Any hunt reaches a worker, through the server, as it was started.
 func TestAnyHuntReachesAWorker(t *testing.T) {
-	c, known := embedded(t).(*client), []*scenarios.Scenario{failing()}
+	c, known := embedded(t).(*client), []*runner.Scenario{failing()}
 	rapid.Check(t, func(rt *rapid.T) {
 		draw := choice.NewStream(choice.Seed(rapid.Uint64().Draw(rt, "faults")), "test", "plan")
 		plans := []faults.Plan{nil, {}, faults.DrawAny(draw, faults.Shape{Nodes: 1, Span: time.Second})}
 		want := store.HuntSpec{
 			RunSpec: runspec.RunSpec{
 				Scenario:   known[0].ID,
-				Parameters: rapid.SampledFrom([]scenarios.Values{nil, {"span": "1s"}}).Draw(rt, "parameters"),
+				Parameters: rapid.SampledFrom([]runner.Values{nil, {"span": "1s"}}).Draw(rt, "parameters"),
 				Choices:    rapid.SampledFrom([]choice.Mode{{}, {Benign: true}}).Draw(rt, "choices"),
 				Overrides:  rapid.SampledFrom([][]choice.Override{nil, {{Value: 1 << 63}}}).Draw(rt, "overrides"),
 				Plan:       rapid.SampledFrom(plans).Draw(rt, "plan"),

@@ -12,8 +12,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // lease is how long a worker that says nothing keeps what it has taken.
@@ -155,7 +155,7 @@ func (c *client) listStreams(ctx context.Context) ([]*jetstream.StreamInfo, erro
 }
 
 // fits returns why a worker can't make the runs of a hunt. If it has looked before, it need not build a world again.
-func (h *hunt) fits(ctx context.Context, known []*scenarios.Scenario, looked bool) error {
+func (h *hunt) fits(ctx context.Context, known []*runner.Scenario, looked bool) error {
 	runs, err := h.runs(known) // a test knows only its own scenario
 	if err != nil || h.Builds == "" || looked {
 		return err

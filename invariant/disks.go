@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/simdisk"
@@ -36,7 +35,7 @@ type second struct {
 
 // prepareDisks is called for each rule that needs second nodes.
 func (c *checker) prepareDisks() {
-	c.engine.WantSecondNodes()
+	c.world.WantSecondNodes()
 	if c.salt == 0 {
 		c.salt = choice.Seed(1 + choice.NewStream(c.world.Choices(), "invariants", "samples").N(1<<32))
 	}
@@ -45,9 +44,9 @@ func (c *checker) prepareDisks() {
 func (c *checker) disksOf(server sim.NodeID) *serverDisks {
 	c.servers = append(c.servers, make([]*serverDisks, max(0, int(server)+1-len(c.servers)))...)
 	if c.servers[server] == nil {
-		why := c.engine.WithoutSecondNode(server)
+		why := c.world.WithoutSecondNode(server)
 		if why != "" {
-			c.engine.Omit("whether the invariants survive a power failure, because " + why)
+			c.world.Examined.Omit("whether the invariants survive a power failure, because " + why)
 		}
 		c.servers[server] = &serverDisks{impossible: why != ""}
 	}
@@ -56,17 +55,17 @@ func (c *checker) disksOf(server sim.NodeID) *serverDisks {
 
 // isJudged reports whether a server must keep its word after a power failure. Nobody knows what a damaged disk has lost.
 func (c *checker) isJudged(server sim.NodeID) bool {
-	disk := friend.Of(c.world).DiskOf(server)
+	disk := c.world.Disk(server)
 	return !c.disksOf(server).impossible && !disk.Corrupt() && !disk.LostSector()
 }
 
 func (c *checker) mayFlip(server sim.NodeID) bool {
-	return c.isJudged(server) && c.engine.MayRot(server)
+	return c.isJudged(server) && c.world.MayRot(server)
 }
 
 // version changes whenever the synced data of a server may have.
 func (c *checker) version(server sim.NodeID) int {
-	return friend.Of(c.world).DiskOf(server).Operations()
+	return c.world.Disk(server).Operations()
 }
 
 // slot returns where the second node of a server is kept for a failure.
@@ -95,16 +94,16 @@ func (c *checker) startSecond(server sim.NodeID, f failure) *second {
 	c.charge(disk)
 
 	var err error
-	s.node, err = c.engine.SecondNode(server, disk)
+	s.node, err = c.world.SecondNode(server, disk)
 	switch {
 	case s.damage != "":
-		c.engine.Count("", evidence.FlippedCopies, 1)
+		c.world.Examined.Count("", evidence.FlippedCopies, 1)
 	case err != nil: // real crashes show whether that is a bug
 		why := digits.ReplaceAllString(redact.Text(err.Error()), "N") // hunts save their evidence
-		c.engine.Omit("whether the invariants survive a power failure, where a node does not start on a copy of its disk: " +
+		c.world.Examined.Omit("whether the invariants survive a power failure, where a node does not start on a copy of its disk: " +
 			fmt.Sprintf("%.100q", why))
 	default:
-		c.engine.Count("", evidence.CrashedCopies, 1)
+		c.world.Examined.Count("", evidence.CrashedCopies, 1)
 	}
 	return s
 }
@@ -115,7 +114,7 @@ var digits = regexp.MustCompile(`\d+`)
 // startOwn is like startSecond, with the variables and hooks of the world itself. It returns nil if that node halts.
 func (c *checker) startOwn(server sim.NodeID, f failure) sim.Node {
 	disk, _ := c.diskAfter(server, f)
-	node, _ := c.engine.OwnSecondNode(server, disk)
+	node, _ := c.world.OwnSecondNode(server, disk)
 	return node
 }
 
@@ -124,14 +123,14 @@ func (c *checker) blankNode(server sim.NodeID) sim.Node {
 	disks := c.disksOf(server)
 	if !disks.blank.started && !disks.impossible {
 		disks.blank.started = true
-		disks.blank.node, _ = c.engine.SecondNode(server, friend.Of(c.world).DiskOf(server).Blank())
+		disks.blank.node, _ = c.world.SecondNode(server, c.world.Disk(server).Blank())
 	}
 	return disks.blank.node
 }
 
 // diskAfter returns what a failure would leave of a server's disk, and says which bit has flipped, if any.
 func (c *checker) diskAfter(server sim.NodeID, f failure) (disk *simdisk.Disk, damage string) {
-	disk = friend.Of(c.world).DiskOf(server).AfterCrash()
+	disk = c.world.Disk(server).AfterCrash()
 	if f.flipped != server {
 		return disk, ""
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -14,8 +15,8 @@ type Group[S any] struct {
 	Members func(sender S) []sim.NodeID
 
 	*checker
-	servers []sim.NodeID             // nil for all whose nodes have a state
-	stateOf func(sim.Node) (S, bool) // false for nil, and for a node of another type
+	servers []sim.NodeID                // nil for all whose nodes have a state
+	stateOf func(engine.Node) (S, bool) // false for nil, and for a node of another type
 }
 
 // Of returns the group of these servers, or else of all whose nodes have the type N. The state of a server is its node.
@@ -28,7 +29,7 @@ func Inside[N sim.Node, S any](w *sim.World, part func(N) S, servers ...sim.Node
 	if part == nil {
 		panic("invariant.Inside: the function is nil: want one that returns a part of a node")
 	}
-	stateOf := func(node sim.Node) (state S, ok bool) {
+	stateOf := func(node engine.Node) (state S, ok bool) {
 		typed, ok := node.(N)
 		if !ok {
 			return state, false
@@ -56,7 +57,7 @@ func (g *Group[S]) members(sender S) []sim.NodeID {
 		return g.servers
 	}
 	return slices.DeleteFunc(g.world.Servers(), func(server sim.NodeID) bool {
-		_, ok := g.stateOf(g.engine.LastNode(server))
+		_, ok := g.stateOf(g.world.Actor(server).LastNode)
 		return !ok
 	})
 }
@@ -69,8 +70,13 @@ type send struct {
 
 // atSends calls check for each message of type M that a server of the group sends.
 func atSends[M, S any](g *Group[S], r *rule, check func(s send, m M, sender S)) {
-	g.engine.AtSends(func(from sim.NodeID, message sim.Message, kind, cause string) {
-		m, ok := message.(M)
+	g.world.Observe(engine.Sent, engine.ObserverFunc(func(e engine.Event) {
+		// A message to itself tells nobody anything, and one that the test sends outside of a handler is no step.
+		from := e.Actor.ID()
+		if e.Actor.Node == nil || e.Packet.To.Node() == from || g.world.Handling() != e.Actor {
+			return
+		}
+		m, ok := e.Value.(M)
 		if !ok || g.hasFailed() {
 			return
 		}
@@ -79,8 +85,8 @@ func atSends[M, S any](g *Group[S], r *rule, check func(s send, m M, sender S)) 
 			return
 		}
 		defer r.catchPanic(from)
-		check(send{from, kind, cause}, m, sender)
-	})
+		check(send{from, e.Packet.Kind.Full, g.world.Handled().Full}, m, sender)
+	}))
 }
 
 // says returns words such as "a sends Vote".

@@ -10,13 +10,14 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
-func mustViolate(t *testing.T, r *scenarios.Result, words string) {
+func mustViolate(t *testing.T, r *runner.Result, words string) {
 	t.Helper()
 	if r.Verdict != checkers.Violated || r.Violations[0].Checker != "invariant" || !strings.Contains(r.Violations[0].Message, words) {
 		t.Fatalf("got %s: %s%v, want a violated invariant with %q", r.Verdict, r.Reason, r.Violations, words)
@@ -61,7 +62,7 @@ func TestCorrectCodeHoldsAndKeepsItsRuns(t *testing.T) {
 	nothing := func(*sim.World, *invariant.Group[*server]) {}
 	var crashed, flipped uint64
 	for seed := range uint64(300) {
-		config := scenarios.Config{Seed: seed, Mixed: true}
+		config := runner.Config{Seed: seed, Mixed: true}
 		checked, plain := run(t, toy(bug{}, allRules), config), run(t, toy(bug{}, nothing), config)
 		mustHold(t, checked)
 		if checked.Hash != plain.Hash {
@@ -80,7 +81,7 @@ func TestFailureOfASeedIsThatOfItsPlan(t *testing.T) {
 	s := toy(bug{noChecksum: true}, allRules)
 	failures := 0
 	for seed := range uint64(200) {
-		searched := run(t, s, scenarios.Config{Seed: seed, Mixed: true})
+		searched := run(t, s, runner.Config{Seed: seed, Mixed: true})
 		if searched.Verdict != checkers.Violated {
 			continue
 		}
@@ -116,7 +117,7 @@ func TestSecondNodesLeaveHooksAndVariablesAlone(t *testing.T) {
 			return checkers.Holds, nil
 		}
 		return setup
-	})
+	}).Inner()
 	r := run(t, s, noFaults)
 	mustHold(t, r)
 	if examined(r, evidence.CrashedCopies) < 10 {
@@ -132,7 +133,7 @@ func TestHooksDontHideTheViolation(t *testing.T) {
 			w.Always("a server starts only at the beginning", w.Now() < time.Millisecond)
 		}
 		return toyWorld(w, bug{noSync: true, onStart: hook}, durable)
-	})
+	}).Inner()
 	mustViolate(t, run(t, s, noFaults), "if it lost power now")
 }
 
@@ -146,13 +147,13 @@ func TestWhatCantBeStartedSafelyIsSaid(t *testing.T) {
 			previous[s.env.ID()] = s
 		}
 		return toyWorld(w, bug{noWrite: true, onStart: inherit}, durable)
-	})
+	}).Inner()
 	running := scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		setup := toyWorld(w, bug{noSync: true}, durable)
 		w.RunFor(time.Millisecond)
 		return setup
-	})
-	for words, s := range map[string]*scenarios.Scenario{
+	}).Inner()
+	for words, s := range map[string]*runner.Scenario{
 		"gets state from variables of the test": inVariable,
 		"also runs it":                          running,
 		"rules out crashes":                     toy(bug{noSync: true}, durable, without("crash")),
@@ -215,7 +216,7 @@ func TestValuesAreComparedAcrossCrashes(t *testing.T) {
 	whileUp := func(_ *sim.World, g *invariant.Group[*server]) {
 		invariant.GrowsWhileUp(g, "it grows", func(s *server, say func(string, int)) { say("n", s.n) })
 	}
-	crash := scenarios.Config{Plan: faults.Plan{{At: 3 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}}
+	crash := runner.Config{Plan: faults.Plan{{At: 3 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}}
 	crash.Plan = append(faults.Plan{{Fault: faults.Steady{}}}, crash.Plan...)
 
 	mustViolate(t, run(t, toy(bug{noWrite: true}, grows), crash), "a sends store, which gives the key n the value 1, but a gave it the value")
@@ -256,7 +257,7 @@ func TestKeyThatIsSaidOnlyOnceHoldsWithANote(t *testing.T) {
 			say(said, 0)
 		})
 	}
-	r := run(t, toy(bug{}, once), scenarios.Config{Plan: faults.Plan{}})
+	r := run(t, toy(bug{}, once), runner.Config{Plan: faults.Plan{}})
 	mustHold(t, r)
 	facts := judge.FactsOf(r)
 	facts.Runs = 2 // a single run gets no advice
@@ -280,7 +281,7 @@ func TestVariablesOutsideTheWorldBelongToTheOneThatRuns(t *testing.T) {
 }
 
 // sharingVariable returns a toy whose second nodes set a variable of the test. It asserts that the variable has a value.
-func sharingVariable(want bool) *scenarios.Scenario {
+func sharingVariable(want bool) *runner.Scenario {
 	var world *sim.World
 	isSet := false
 	onStart := func(s *server) { isSet = isSet || world.Node(s.env.ID()) != sim.Node(s) }
@@ -298,7 +299,7 @@ func TestSecondNodesCauseNoViolation(t *testing.T) {
 func TestSecondNodesDontHideAViolationFromASearch(t *testing.T) {
 	s := sharingVariable(true)
 	for seed := range uint64(40) {
-		r := run(t, s, scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": "crash"}})
+		r := run(t, s, runner.Config{Seed: seed, Parameters: map[string]string{"faults": "crash"}})
 		if r.Verdict == checkers.Violated && examined(r, evidence.Assertions) > 10 {
 			return
 		}

@@ -7,6 +7,8 @@ import (
 
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -69,7 +71,7 @@ func (r *promiseRule[M, S]) check(p promise[M, S]) {
 	}
 	powerFailure := failure{power: true}
 	withFlip := true
-	if r.engine.SamplesInvariants() {
+	if r.world.SamplesInvariants() {
 		draw, sampled := r.draw(r.checker, r.name, p.send, p.isNew())
 		if !sampled {
 			return
@@ -89,7 +91,7 @@ func (r *promiseRule[M, S]) check(p promise[M, S]) {
 
 // isKeptBy reports whether the promise is true of a node. A function that looks for something which the node lacks may
 // well index beyond the end of its log, so a panic counts as false, and its text is returned.
-func (p *promise[M, S]) isKeptBy(node sim.Node) (kept bool, panicked string) {
+func (p *promise[M, S]) isKeptBy(node engine.Node) (kept bool, panicked string) {
 	defer func() {
 		thrown := recover()
 		if thrown != nil {
@@ -103,7 +105,7 @@ func (p *promise[M, S]) isKeptBy(node sim.Node) (kept bool, panicked string) {
 	return p.holds(p.message, p.sender, state), ""
 }
 
-func (p *promise[M, S]) isTrueOf(node sim.Node) bool {
+func (p *promise[M, S]) isTrueOf(node engine.Node) bool {
 	kept, _ := p.isKeptBy(node)
 	return kept
 }
@@ -132,7 +134,7 @@ func (p *promise[M, S]) control() {
 	}
 	p.needsDisk = !p.isTrueOf(blank)
 	if p.needsDisk || !p.controlled {
-		p.engine.CountUse(evidence.Invariant, p.name, p.needsDisk)
+		p.world.Examined.CountUse(evidence.Invariant, p.name, p.needsDisk)
 	}
 	p.controlled = true
 }
@@ -179,12 +181,12 @@ func (p *promise[M, S]) fail(f failure, forgetful []sim.NodeID) {
 	// A node may get its state from a variable of the test, which a second node lacks. Then it has forgotten nothing.
 	for _, member := range forgetful {
 		if p.isTrueOf(p.startOwn(member, f)) {
-			p.engine.RefuseSecondNodes(member)
+			p.world.RefuseSecondNodes(member)
 			return
 		}
 	}
-	if p.engine.SamplesInvariants() {
-		p.engine.NoteSampledFailure()
+	if p.world.SamplesInvariants() {
+		p.world.NoteSampledFailure()
 	}
 	text := p.says(p.send) + ", but " + p.shortfall(f, forgetful) + p.panicText(f)
 	for _, member := range forgetful {
@@ -206,7 +208,7 @@ func (p *promise[M, S]) lostState(member sim.NodeID, f failure) string {
 	if !isUp || !starts {
 		return ""
 	}
-	changes := p.engine.Differences(member, inMemory, onDisk)
+	changes := record.Differences(p.world.World, member, inMemory, onDisk)
 	if len(changes) == 0 {
 		return ""
 	}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -131,14 +131,14 @@ func toyWorld(w *sim.World, b bug, declare declaration) scenarios.Setup {
 	}}}
 }
 
-func toy(b bug, declare declaration, changes ...func(*scenarios.Setup)) *scenarios.Scenario {
+func toy(b bug, declare declaration, changes ...func(*scenarios.Setup)) *runner.Scenario {
 	return scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		setup := toyWorld(w, b, declare)
 		for _, change := range changes {
 			change(&setup)
 		}
 		return setup
-	})
+	}).Inner()
 }
 
 func durable(_ *sim.World, g *invariant.Group[*server]) {
@@ -162,9 +162,9 @@ func without(kinds ...string) func(*scenarios.Setup) {
 }
 
 // noFaults is a run that checks every message.
-var noFaults = scenarios.Config{Plan: faults.Plan{}, Mixed: true}
+var noFaults = runner.Config{Plan: faults.Plan{}, Mixed: true}
 
-func run(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+func run(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
 	t.Helper()
 	result, err := s.Run(t.Context(), config)
 	if err != nil {
@@ -173,7 +173,7 @@ func run(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenario
 	return result
 }
 
-func mustHold(t *testing.T, r *scenarios.Result) *judge.Facts {
+func mustHold(t *testing.T, r *runner.Result) *judge.Facts {
 	t.Helper()
 	if r.Verdict != checkers.Holds {
 		t.Fatalf("seed %d: %s: %s%v", r.Config.Seed, r.Verdict, r.Reason, r.Violations)
@@ -181,7 +181,7 @@ func mustHold(t *testing.T, r *scenarios.Result) *judge.Facts {
 	return judge.FactsOf(r)
 }
 
-func examined(r *scenarios.Result, what string) uint64 {
-	all := friend.Of(r).Evidence()
+func examined(r *runner.Result, what string) uint64 {
+	all := r.Evidence()
 	return all.Count(what)
 }

@@ -7,6 +7,8 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -46,11 +48,11 @@ func compareClaims[M, S any, K, V comparable](g *Group[S], r *rule, claims func(
 		// In a correct system a key may well be said only once, as a vote is. That is worth a note, and no failure.
 		if !r.examined || known && !compared {
 			compared = known
-			g.engine.CountUse(evidence.Claims, r.name, known)
+			g.world.Examined.CountUse(evidence.Claims, r.name, known)
 		}
 		r.count()
 		if known && !mayFollow(earlier.value, value) {
-			describe := g.engine.Describe
+			describe := record.Describe
 			r.violate("%s, which gives the key %s the value %s, but %s gave it the value %s at %v",
 				g.says(current), describe(key), describe(value),
 				w.Name(earlier.by), describe(earlier.value), earlier.at.Round(time.Microsecond))
@@ -83,25 +85,26 @@ func GrowsWhileUp[S any, K comparable, V cmp.Ordered](g *Group[S], name string, 
 		}
 		r.count()
 		if number < highest {
-			describe := g.engine.Describe
+			describe := record.Describe
 			r.violate("at %s, the number for %s goes back from %s to %s",
 				g.world.Name(server), describe(key), describe(highest), describe(number))
 		}
 	}
-	g.engine.AfterHandlers(func(id sim.NodeID) {
+	g.world.Observe(engine.HandlerReturns, engine.ObserverFunc(func(e engine.Event) {
+		id := e.Actor.ID()
 		state, ok := g.memory(id)
 		if !ok {
 			return
 		}
 		server, current = id, lives[id]
-		number := g.engine.Life(int(id))
+		number := g.world.Life(int(id))
 		if current == nil || current.number != number {
 			current = &life{number, make(map[K]V)}
 			lives[id] = current
 		}
 		defer r.catchPanic(id)
 		numbers(state, say)
-	})
+	}))
 }
 
 // RoundTrip declares that an operation succeeds only after news of it has reached this many servers, and has come back
@@ -116,7 +119,7 @@ func RoundTrip(w *sim.World, servers int) {
 			servers, len(w.Servers()), mostServers))
 	}
 	r := checkerOf(w).newRule("RoundTrip", "each answer needs a round trip to a quorum", false)
-	r.engine.AtAnswers(func(client sim.NodeID, reached int) {
+	atAnswers(r.world.World, func(client sim.NodeID, reached int) {
 		r.count()
 		if reached < servers {
 			r.violate("%s gets an answer after a round trip to only %s, and a quorum is %d",

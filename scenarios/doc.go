@@ -41,11 +41,4 @@
 // the function a name, and can have parameters that flags set, such as [Int], [Duration]
 // and [OneOf]. [Scenario.Run] returns the [Result] for a [Config]. It may build the world
 // several times to be sure of the verdict.
-//
-// # What is only for tools
-//
-// The seedbed command and package simtest use the following names to search, shrink and
-// replay. A test does not need them: [DelayAll], [UnknownError], [Scenario.Check],
-// [Scenario.Mistake], [Result.NotInjected], [Result.UnusedOverrides], [Result.Places], and
-// most fields of Config other than Seed, Mixed, Parameters, Plan and Record.
 package scenarios

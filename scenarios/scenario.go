@@ -1,15 +1,15 @@
 package scenarios
 
 import (
-	"fmt"
-	"maps"
-	"slices"
+	"context"
+	"seedbed.example/protocols/mistake"
 	"time"
 
-	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/protocols/mistake"
+	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
+	"seedbed.example/models"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -18,8 +18,6 @@ import (
 // injected. [Scenario.Run] returns the verdict for one [Config], and may call Build
 // several times to reach it. [New] returns a scenario for a function that builds a world.
 type Scenario struct {
-	scenarioDoor //lint:ignore U1000 only friend.Of uses it
-
 	ID         string
 	Summary    string
 	Model      string            // the sequential model that its history is checked against, "" for none
@@ -27,156 +25,119 @@ type Scenario struct {
 	Parameters []Parameter       // what can be set
 	Mistakes   []mistake.Mistake // the bugs that can be injected
 
-	// ExtraServers is the number of servers that the parameter "nodes" does not
-	// count. They are added first.
-	ExtraServers int
-
 	// Build adds servers, and clients if it has its own, to an empty world.
 	Build func(w *sim.World, values Values, mistake string) Setup
 
-	origin  string      // tells apart the results of New that have one ID
-	driver  *testDriver // nil unless a test runs the world by itself
-	general bool        // see [friendScenario.SetGeneral]
+	inner *runner.Scenario // nil unless it is a result of New or Of
 }
 
 // New returns a scenario that runs world, the same function that simtest.Run takes.
 // It has the parameters of every workload.
 func New(id string, world func(w *sim.World) Setup) *Scenario {
+	s := Of(runner.New(id, nil))
+	s.Build = func(w *sim.World, _ Values, _ string) Setup { return world(w) }
+	return s
+}
+
+// Of and [Scenario.Inner] convert between a Scenario and the type that Seedbed's commands
+// use for it. A test needs neither.
+func Of(s *runner.Scenario) *Scenario {
 	return &Scenario{
-		ID:         id,
-		Parameters: clientParameters(),
-		Build:      func(w *sim.World, _ Values, _ string) Setup { return world(w) },
-		origin:     surroundings.NewOrigin(),
+		ID: s.ID, Summary: s.Summary, Model: s.Model, Checkers: s.Checkers, Parameters: s.Parameters, Mistakes: s.Mistakes,
+		inner: s,
 	}
 }
 
-// clientParameters returns the parameters of a scenario that decides about their defaults
-// when it runs. They can have every value that a [Setup] can have.
-func clientParameters() []Parameter {
-	const most = 1 << 30
-	parameters := []Parameter{
-		Size("clients", "clients that send operations at the same time", 3, 1, most),
-		Size("operations", "operations of all clients together", 60, 1, most),
-		Size("keys", "keys that the clients share", 1, 1, most),
-		Duration("span", "length of the phase in which faults are injected", 5*time.Second, 1, sim.MaxTime),
-		Duration("bound", "how long clients may wait for an answer after it", 30*time.Second, 1, sim.MaxTime),
-		Faults(""),
+// Inner is the inverse of [Of].
+func (s *Scenario) Inner() *runner.Scenario {
+	var inner runner.Scenario
+	if s.inner != nil {
+		inner = *s.inner
 	}
-	for i := range parameters {
-		parameters[i].Default = ""
-	}
-	return parameters
-}
-
-// Find returns the scenario with this ID, or an [UnknownError].
-func Find(all []*Scenario, id string) (*Scenario, error) {
-	unknown := &UnknownError{What: "scenario", Name: id}
-	for _, s := range all {
-		if s.ID == id {
-			return s, nil
-		}
-		unknown.Known = append(unknown.Known, s.ID)
-	}
-	return nil, unknown
-}
-
-// Mistake returns the injected bug with this ID.
-func (s *Scenario) Mistake(id string) (mistake.Mistake, bool) {
-	for _, m := range s.Mistakes {
-		if m.ID == id {
-			return m, true
+	inner.ID, inner.Summary, inner.Model, inner.Checkers = s.ID, s.Summary, s.Model, s.Checkers
+	inner.Parameters, inner.Mistakes = s.Parameters, s.Mistakes
+	if build := s.Build; build != nil {
+		inner.Build = func(w *sim.World, values Values, mistake string) runner.Setup {
+			return build(w, values, mistake).inner()
 		}
 	}
-	return mistake.Mistake{}, false
+	return &inner
 }
 
 // Check returns an error if the run that config describes is impossible: because of
 // an unknown name, a value out of range, or a plan that does not fit.
-func (s *Scenario) Check(config Config) error {
-	values, err := s.values(config)
-	if err != nil {
-		return err
-	}
-	shape, ok := s.shape(values)
-	if !ok {
-		return nil
-	}
-	return config.Plan.Check(shape)
-}
+func (s *Scenario) Check(config Config) error { return s.Inner().Check(config.inner()) }
 
 // Shape returns what is known about the servers of a run before it begins. Ok is false if
 // their number is known only after Build.
 func (s *Scenario) Shape(config Config) (shape faults.Shape, ok bool) {
-	values, err := s.values(config)
+	return s.Inner().Shape(config.inner())
+}
+
+// Run returns the verdict for config. To be sure of it, Run may build and run the world several times, for example to
+// repeat a failure without skipping time, or as a control without faults. The result describes the one run that counts.
+// docs/reference/repetitions.md lists the reasons to repeat a run.
+//
+// Config{Seed: n} is not the run that go test or the command makes of seed n: unless a profile is named, its faults come
+// from the profile "swarm", and theirs from "mix". Set [Config.Mixed] to get their run, and give Config.Parameters what
+// the test or the command line sets. Run does not shrink or save a failure.
+//
+// Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
+// there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.
+func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
+	r, err := s.Inner().Run(ctx, config.inner())
 	if err != nil {
-		return shape, false
+		return nil, err
 	}
-	return s.shape(values)
+	config.Parameters, config.Choices = r.Config.Parameters, r.Config.Choices // as the run has completed them
+	return &Result{
+		Config: config, World: (*sim.World)(r.World),
+		Scenario: r.Scenario, Values: r.Values, Plan: r.Plan, Verdict: r.Verdict, Reason: r.Reason,
+		Violations: r.Violations, Hash: r.Hash, Counts: r.Counts, Servers: r.Servers, Operations: r.Operations,
+		Answered: r.Answered, Simulated: r.Simulated, Injected: r.Injected, Model: r.Model,
+	}, nil
 }
 
-func (s *Scenario) shape(values Values) (shape faults.Shape, ok bool) {
-	if values["nodes"] == "" {
-		return shape, false
-	}
-	shape.Nodes = values.Int("nodes") + s.ExtraServers
-	if values["span"] != "" {
-		shape.Span = values.Duration("span")
-	}
-	return shape, true
+// A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.
+type Config struct {
+	Seed       uint64
+	Parameters map[string]string // by name; the others have their defaults
+	Mistake    string            // ID of the injected bug, "" for none
+	Plan       faults.Plan       // nil: drawn from the seed by the profile that the parameter "faults" names
+	Choices    choice.Mode       // how choices are made; by default by the seed
+	Source     choice.Source     // replaces Choices for one run; no repro file can name it
+	Record     bool              // record a trace
+	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
+	EventLimit uint64            // 0: the engine's default
+
+	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
+	// [Setup.Faults]. The command and package simtest set it.
+	Mixed bool
 }
 
-// values returns every parameter: the value in config, otherwise the one that the
-// mistake needs, otherwise the default.
-func (s *Scenario) values(config Config) (Values, error) {
-	values := make(Values)
-	for _, p := range s.Parameters {
-		values[p.ID] = p.Default
-		if p.ID == "faults" && p.Default == "swarm" && slices.Contains(p.OneOf, "mix") {
-			values[p.ID] = config.defaultProfile()
-		}
+func (c Config) inner() runner.Config {
+	return runner.Config{
+		Seed: c.Seed, Parameters: c.Parameters, Mistake: c.Mistake, Plan: c.Plan, Choices: c.Choices, Source: c.Source,
+		Record: c.Record, Guard: c.Guard, EventLimit: c.EventLimit, Mixed: c.Mixed,
 	}
-	if config.Mistake != "" {
-		m, ok := s.Mistake(config.Mistake)
-		if !ok {
-			return nil, &UnknownError{What: "mistake", Name: config.Mistake, Known: ids(s.Mistakes, func(m mistake.Mistake) string { return m.ID })}
-		}
-		for _, need := range m.Needs {
-			values[need.Parameter] = need.Value
-		}
-	}
-	maps.Copy(values, config.Parameters)
-	for _, name := range sorted.Keys(values) {
-		i := slices.IndexFunc(s.Parameters, func(p Parameter) bool { return p.ID == name })
-		if i < 0 {
-			return nil, &UnknownError{What: "parameter", Name: name, Known: ids(s.Parameters, func(p Parameter) string { return p.ID })}
-		}
-		if err := s.Parameters[i].check(values[name]); err != nil {
-			return nil, fmt.Errorf("parameter %s: %w", name, err)
-		}
-	}
-	return values, nil
 }
 
-func ids[T any](all []T, id func(T) string) []string {
-	names := make([]string, len(all))
-	for i, one := range all {
-		names[i] = id(one)
-	}
-	return names
-}
-
-// UnknownError is the error for a name that does not exist.
-type UnknownError struct {
-	What  string // "scenario", "mistake", "parameter", "profile", "model"
-	Name  string
-	Known []string // the names that exist
-}
-
-// Error implements error.
-func (e *UnknownError) Error() string {
-	what := e.What
-	if what == "mistake" { // programs compare that value, and people know the term of the manual
-		what = "injected bug"
-	}
-	return fmt.Sprintf("there is no %s %q", what, e.Name)
+// A Result is the outcome of one run.
+type Result struct {
+	Scenario   string
+	Config     Config
+	Values     Values // every parameter
+	Plan       faults.Plan
+	Verdict    checkers.Verdict
+	Reason     string // why the verdict is unknown
+	Violations []checkers.Violation
+	Hash       sim.Hash
+	Counts     sim.Counts
+	Servers    int // number of servers
+	Operations int // in the history
+	Answered   int // operations whose outcome is known
+	Simulated  time.Duration
+	Injected   map[string]int // how often each kind of fault occurred; 0 for kinds that the profile might have drawn
+	World      *sim.World     // after the run: its trace, history and nodes
+	Model      models.Model   // that the history is checked against; the zero value if there is none
 }

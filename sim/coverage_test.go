@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -44,7 +46,7 @@ func covered(t *testing.T, cover bool, changes ...change) ([]uint64, sim.Hash) {
 	if !w.RunFor(time.Second) {
 		t.Fatal(w.Violations())
 	}
-	return w.States(), w.Hash()
+	return record.States((*engine.World)(w)), w.Hash()
 }
 
 func TestStatesAreCollectedOnlyWithCover(t *testing.T) {
@@ -95,7 +97,7 @@ func TestDownIsAStateOfItsOwn(t *testing.T) {
 			w.At(2*time.Millisecond, func() { w.Crash(other) })
 		}
 		w.RunFor(time.Second)
-		return len(w.States())
+		return len(record.States((*engine.World)(w)))
 	}
 	if up, down := states(false), states(true); down != up+1 {
 		t.Errorf("%d states, %d if a node goes down, want %d", up, down, up+1)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/engine"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -56,13 +57,13 @@ func TestDelaysEnd(t *testing.T) {
 		for _, asProcess := range []bool{false, true} {
 			w := sim.NewWorld(sim.Options{Choices: choice.Seed(1), Disk: slowDisk})
 			server := addSyncing(w, asProcess)
-			w.EndDelays(time.Second)
+			(*engine.World)(w).EndDelays(time.Second)
 			w.RunFor(0)
 			heal := delay(w)
 			late := call(w, server, "late", time.Hour)
 			w.RunUntil(time.Second)
 			heal()
-			w.EndDelays(0)
+			(*engine.World)(w).EndDelays(0)
 			next := call(w, server, "next", time.Hour)
 			w.RunFor(30 * time.Millisecond)
 			if late() == "not ended" || next() == "not ended" {
@@ -76,7 +77,7 @@ func TestOnlyDelaysByFaultsEnd(t *testing.T) {
 	w := sim.NewWorld(sim.Options{Disk: slowDisk})
 	w.Network().SetLatency(network.Constant(time.Second))
 	server := addSyncing(w, false)
-	w.EndDelays(time.Millisecond)
+	(*engine.World)(w).EndDelays(time.Millisecond)
 	answered := call(w, server, "hello", time.Hour)
 	w.RunFor(time.Minute)
 	expect(t, "call", answered(), "hello, <nil> at 2.01s")

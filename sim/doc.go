@@ -63,18 +63,6 @@
 // event, on every operating system, architecture and Go version. [World.Hash]
 // identifies the run.
 //
-// # What is only for tools
-//
-// Seedbed's own packages use the following names to run, search and report. A test
-// does not need them.
-//
-//   - To run a scenario: [World.AwaitPrograms], [World.CatchPanic],
-//     [World.ClientsFinished], [World.HasMachines] and [World.NoMachines].
-//   - To carry out a fault plan: [World.CancelCrashes], [World.EndDelays],
-//     [World.HasOffered] and [World.NoteFault].
-//   - To guide a search and to report on it: [Monitor], [World.Counts],
-//     [World.HasSent], [World.Points], [World.Situations] and [World.States].
-//
 // # Time in handlers
 //
 // A handler is the code that a Node runs for one event: its Start or Receive

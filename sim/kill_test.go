@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -38,7 +39,7 @@ func TestKillLeavesThePageCache(t *testing.T) {
 		"kill in a handler": {func(w *sim.World, id sim.NodeID) { w.KillAt(25*time.Millisecond, id) }, []int64{0, 1}},
 		"canceled": {func(w *sim.World, id sim.NodeID) {
 			w.KillAt(time.Second, id)
-			w.CancelCrashes(id)
+			(*engine.World)(w).CancelCrashes(id)
 		}, []int64{0}},
 		"crash while down": {func(w *sim.World, id sim.NodeID) {
 			w.KillAt(time.Second, id)

@@ -1,18 +1,45 @@
-//seedbed:allow the programs of machines change nothing outside, and their goroutines run in the order of choices
-
 package sim
 
 import (
-	"fmt"
-	"slices"
+	"io"
+	"io/fs"
+	"os"
 	"time"
-	"unsafe"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/guest/machine"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/host"
 )
+
+// A Command is a main package or an installed program, and how it is built and started.
+type Command struct {
+	// Package is the main package as the go command takes it: a directory such as "./cmd/server", the import path of a
+	// package of this module or of a dependency, or "path@version" for a released version.
+	Package string
+	// Dir is the directory in which the go command runs, for example a checkout of another version. The default is
+	// the directory of the test.
+	Dir string
+	// Tags and LDFlags are the flags -tags and -ldflags of the go command.
+	Tags, LDFlags string
+
+	// Args are the arguments, without the name of the program.
+	Args []string
+	// Env is the environment, as "NAME=value". The program has nothing of the test's.
+	Env []string
+	// Files are copied to the root directory of the machine's disk before the first start. Another command on the
+	// same machine replaces only those that differ from what was copied last.
+	Files fs.FS
+	// Stdin is what the program reads from its standard input after each start.
+	Stdin string
+	// Stdout receives what the program writes to its standard output. The trace has it too.
+	Stdout io.Writer
+
+	// CGOEnabled is "0" to build the package without cgo, and "1" to build it with cgo. By default, a package that has
+	// C code is built as go build would do it.
+	CGOEnabled string
+	// Executable takes the place of Package for a program that is not written in Go. It is the path of an executable or a
+	// script, or a name in the PATH of the test, such as "redis-server". A relative path begins in Dir. Such programs
+	// need linux/amd64 and a C compiler.
+	Executable string
+}
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,
 // files, the network, the time and any library, as on a Linux machine of its own: [net.Dial] reaches
@@ -34,200 +61,98 @@ import (
 //
 // Machines need Linux and a changed Go runtime. In a binary without it, Machine builds the binary
 // again and runs that in place of this one.
-func (w *World) Machine(name string, main func()) NodeID {
-	w.addMachine()
-	return w.AddNode(name, func() Node { return &machineNode{main: main} })
-}
+func (w *World) Machine(name string, main func()) NodeID { return w.host().Machine(name, main) }
 
 // MachineWith is like [World.Machine], but the program has the arguments, environment, files and standard streams of a
 // command. The fields that say what to build must be empty.
 func (w *World) MachineWith(name string, main func(), c Command) NodeID {
-	if c.Package+c.Dir+c.Tags+c.LDFlags != "" {
-		w.cannotRun(fmt.Errorf("the command of %s has Package, Dir, Tags or LDFlags, but MachineWith builds nothing: "+
-			"leave them out, or use World.Program", name))
-	}
-	w.check(name, &c)
-	c.Args, c.Env = slices.Clone(c.Args), slices.Clone(c.Env)
-	id := w.Machine(name, main)
-	w.actor(id).commands = []Command{c}
-	return id
+	return w.host().MachineWith(name, main, host.Command(c))
 }
 
-// HasMachines reports whether a machine was added.
-func (w *World) HasMachines() bool { return w.machines }
-
-// NoMachines returns why machines are impossible here, if one was added, or why a program cannot be built or started.
-// Then the world is of no use.
-func (w *World) NoMachines() error { return w.noMachines }
-
-// addMachine is called before the first machine starts.
-func (w *World) addMachine() {
-	if w.machines {
-		return
+// Program adds a server that runs the binary of a main package, and starts it. It is like [World.Machine], but each
+// start is a process of its own: all packages are initialized again, on the simulated machine. The go command builds
+// the binary once in each test. The command may also name a program that is not written in Go: see [Command.Executable].
+//
+// Further commands are other versions of the program, numbered from 1, to which faults and [World.SetVersion] can
+// upgrade the server.
+func (w *World) Program(name string, c Command, otherVersions ...Command) NodeID {
+	var others []host.Command
+	for _, version := range otherVersions {
+		others = append(others, host.Command(version))
 	}
-	w.surroundings.Output.End()
-	w.monitor.builds.Store(true)
-	err := machine.Require()
-	w.monitor.builds.Store(false)
-	if err != nil {
-		w.cannotRun(fmt.Errorf("no machines: %w", err))
-	}
-	w.machines = true
-	allVariables := w.surroundings.AllVariables || w.trace != nil // somebody will read a recorded run
-	machine.Begin(&w.watch().Claim, allVariables, func() []unsafe.Pointer {
-		objects := []unsafe.Pointer{unsafe.Pointer(w)}
-		for _, a := range w.actors[1:] {
-			if objects = append(objects, unsafe.Pointer(a)); a.process != nil {
-				objects = append(objects, unsafe.Pointer(a.process))
-			}
-		}
-		return objects
-	})
+	return w.host().Program(name, host.Command(c), others...)
 }
 
-// cannotRun ends a run for a reason that says nothing about its programs.
-func (w *World) cannotRun(err error) {
-	w.noMachines = err
-	panic("sim: " + err.Error())
+// ClientProgram adds a client that runs the binary of a main package once. Its exit code is its verdict: any but 0 is a
+// violation.
+func (w *World) ClientProgram(name string, c Command) NodeID {
+	return w.host().ClientProgram(name, host.Command(c))
 }
 
-// A machineNode is a machine as a node.
-type machineNode struct {
-	main    func()
-	program program
-}
+// Versions returns the number of commands with which a server was added: see [World.Program]. It is 0 for a server that
+// has no [Command].
+func (w *World) Versions(id NodeID) int { return w.host().Versions(id) }
 
-// Start implements [Node].
-func (n *machineNode) Start(env Env) {
-	n.program = env.(nodeEnv).startProgram()
-	n.program.call(n.main)
-}
+// SetVersion chooses which of a server's commands, counted from 0, its next start and all later ones run. The program
+// that is running is not affected. To upgrade a server, call SetVersion, [World.Stop] and [World.Restart].
+func (w *World) SetVersion(id NodeID, version int) { w.host().SetVersion(id, version) }
 
-// Receive implements [Node].
-func (n *machineNode) Receive(from NodeID, m Message) { n.program.receive(from, m) }
+// Signal sends a signal, such as [os.Interrupt] or [syscall.SIGHUP], to the program of a machine. The program gets it
+// through package os/signal. Otherwise it has the effect that it has on a Go program on Linux. A program that dies of a
+// signal is started again after [Options.RestartAfter]; use [World.Stop] to keep it down.
+//
+// Signal has no effect if the program is not running. It panics if the node is a server but no machine.
+func (w *World) Signal(id NodeID, signal os.Signal) { w.host().Signal(id, signal) }
 
-// Run calls f in a program on the machine of the process, and waits until f returns. F may use the
-// network and any library, as programs of [World.Machine] can, but not the process.
-func (p *Process) Run(f func()) {
-	p.enter()
-	if p.program != nil && p.program.busy() {
-		panic("sim: a function passed to Process.Run called Run: call it outside")
-	}
-	if p.executes {
-		panic(runAndExec)
-	}
-	p.world.addMachine()
-	p.startProgram().call(f)
-	if p.repeatsRequest() {
-		p.startProgram().call(f)
-	}
-}
+// Stop stops the program of a machine as a supervisor does: it sends SIGTERM, and SIGKILL if the program still runs
+// after grace, or when the faults of a run end. It does not wait for that. The program may exit with any code, and
+// is down until [World.Restart]. Its kernel stays up, so no data is lost.
+//
+// Stopping a node that is down cancels its restart. A node that is no machine crashes instead.
+func (w *World) Stop(id NodeID, grace time.Duration) { w.host().Stop(id, grace) }
 
-// A program runs on the machine of a node or process.
-type program interface {
-	// call calls f for the process of the machine.
-	call(f func())
-	// receive handles a packet from the network.
-	receive(from NodeID, packet Message)
-	// reset resets the connection of a segment that it does not receive.
-	reset(lost *tcp.Segment)
-	// readdress tells its kernel that the machine has another address.
-	readdress()
-	// busy reports whether goroutines of the program are running.
-	busy() bool
-	// sleep blocks the current goroutine of the program for d. It reports false if none is running.
-	sleep(d time.Duration) bool
-	// signal sends it a signal from outside.
-	signal(number int)
-	// proceed lets it run soon. What says why.
-	proceed(what string)
-	// lastOutput returns what it has printed last.
-	lastOutput() *lastLines
-	// missingCalls returns the system calls that it has made, and that the simulated Linux lacks.
-	missingCalls() []string
-	// end ends its process at once, if it still runs. The kernel stays up.
-	end()
-	kill()
-}
-
-// startProgram returns the program of an actor. If there is none, it starts one without goroutines.
-func (a *actor) startProgram() program {
-	if a.program == nil {
-		a.program = newProgram(a)
-	}
-	return a.program
-}
-
-// leaveMachines is called before code runs that does not belong to a machine.
-func (w *World) leaveMachines() {
-	if w.machines && !w.ended {
-		machine.Restore()
-	}
-}
-
-// wakeMachines lets the programs run whose goroutines the test or another program has woken.
-func (w *World) wakeMachines() {
-	if !w.machines || w.ended || !machine.Woken() {
-		return
-	}
-	for _, a := range w.actors[1:] {
-		if p, ok := a.program.(interface{ wakeUp() }); ok {
-			p.wakeUp()
-		}
-	}
-}
-
-// doubt returns a violation, or why it proves nothing about the programs of machines.
-func (w *World) doubt(v Violation) Violation {
-	if w.ended || v.Checker == string(reason.Unsupported) {
-		return v
-	}
-	why := w.blameMissingPart(v)
-	if why != "" {
-		return Violation{Checker: string(reason.Unsupported), Kind: "lacks a part", Message: why, At: v.At}
-	}
-	if w.machines {
-		why = machine.Doubt(v.Checker + ": " + v.Message)
-	}
-	if why != "" {
-		return Violation{Checker: string(reason.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
-	}
-	why = w.blameMissingCall(v)
-	if why != "" {
-		return Violation{Checker: string(reason.Unsupported), Kind: "needs a system call", Message: why, At: v.At}
-	}
-	return v
-}
-
-// endMachines is called when the world is closed.
-func (w *World) endMachines() {
-	if w.machines && !w.ended {
-		w.ended = true
-		w.isolation = machine.End()
-	}
+// AwaitPrograms checks that no program of a machine keeps exiting with an error. Call it at the end of a run, as
+// package scenarios does. If a program has exited so, AwaitPrograms calls heal, which must end all faults. It then runs
+// the world until the program has stayed up for bound or has ended without an error. If the program exits with an error
+// later than bound after the call, that violates liveness.
+//
+// A program may be right to refuse to start if its disk has failed or is corrupt, if it needs a server that a disk keeps
+// from working, or if it lacks a program that has ended or a client that has finished. Those cases are no violation,
+// and neither is any if heal is nil. But each machine has a condition "NAME stays up", as of [World.Sometimes], which
+// shows if that is so in all runs. If a program keeps exiting after a system call that the simulated Linux lacks, the
+// run ends with the checker "unsupported".
+//
+// It also violates liveness if a server of [World.Program] exits with 0 at the very beginning of the run, as after
+// printing its usage. The machines in mayExit are not judged at all.
+func (w *World) AwaitPrograms(bound time.Duration, heal func(), mayExit ...NodeID) {
+	w.host().AwaitPrograms(bound, heal, mayExit...)
 }
 
 // Repeat reports, after [World.Close], whether the run must be repeated to be the same as later ones
 // with the same choices. That happens only if there are machines: in the first run of a process, when a
 // change of a package variable was found too late to keep it from other machines, and when a run turns out to need a
 // PostgreSQL server that no other run has used.
-func (w *World) Repeat() bool { return w.isolation.Unsettled }
-
-// Isolation says, after [World.Close], whether something that the run has shared could have changed it.
-func (w friendWorld) Isolation() machine.Isolation { return w.isolation }
+func (w *World) Repeat() bool { return w.host().Repeat() }
 
 // Points returns the points that the programs of machines reach, for faults: see [Env.Point].
 // It returns nil if there are no machines.
-func (w *World) Points() []string {
-	if !w.machines {
-		return nil
-	}
-	var points []string
-	for _, call := range []string{"create", "write", "truncate", "sync", "rename", "remove"} {
-		points = append(points, call, call+" done")
-	}
-	if slices.ContainsFunc(w.actors[1:], func(a *actor) bool { return a.database != nil }) {
-		points = append(points, friend.DatabasePoints...)
-	}
-	return points
+func (w *World) Points() []string { return w.host().Points() }
+
+// Run calls f in a program on the machine of the process, and waits until f returns. F may use the
+// network and any library, as programs of [World.Machine] can, but not the process.
+func (p *Process) Run(f func()) { p.host().Run(p.engine(), f) }
+
+// Exec runs the binary of a main package on the machine of the process, and waits until it has ended. If its exit code
+// is not 0, the error has its last output, and a method ExitCode() int like that of os/exec. Files stay on the machine
+// for the next call. A process can use either Exec or [Process.Run].
+func (p *Process) Exec(c Command) error { return p.host().Exec(p.engine(), host.Command(c)) }
+
+// ExecOn is like [Process.Exec], but runs the binary on the machine of a server, with its disk, as an operator does for
+// an offline backup or a restore. A machine runs one program at a time, so the server is stopped first, with 30 seconds
+// to shut down. It starts again afterwards, unless the process calls ExecOn for it again at once. If a kill or a crash interrupts the
+// tool, it runs again when the machine is back.
+//
+// A limit on the servers that faults take down does not count this one. ExecOn panics if the server is no machine or program.
+func (p *Process) ExecOn(server NodeID, c Command) error {
+	return p.host().ExecOn(p.engine(), server, host.Command(c))
 }

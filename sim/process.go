@@ -1,246 +1,42 @@
 package sim
 
 import (
-	"errors"
-	"fmt"
-	"iter"
-	"runtime"
-	"slices"
 	"time"
 
-	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/history"
+	"seedbed.example/storage"
 )
 
 // ErrTimeout is returned by [Process.Call] and [Process.Receive] if no message
 // arrived in time. A request that timed out may still take effect.
-var ErrTimeout = errors.New("timed out")
+var ErrTimeout = engine.ErrTimeout
 
 // A Process runs sequential code that can block: a client, added with
 // [World.Go], or a server, added with [World.Serve]. Only the function passed to
 // Go or Serve may call its methods. They are those of an [Env], except that Sleep
 // and timeouts replace timers.
-type Process struct {
-	processDoor //lint:ignore U1000 only friend.Of uses it
+type Process engine.Process
 
-	*actor
-	executes bool // it has called Exec
-	resume   func() (struct{}, bool)
-	stop     func()
-	yield    func(struct{}) bool
-	alarm    *timer
-	waiting  string // the method that it is blocked in, "" if none
-	target   NodeID // the node that it waits for, 0 if none
+func (p *Process) engine() *engine.Process { return (*engine.Process)(p) }
+func (p *Process) host() *host.Host        { return host.Of(p.engine().Actor().World()) }
 
-	port      uint64 // the port of the current call, 0 if none
-	ports     uint64 // the last port used
-	answer    Message
-	woken     bool // by what it waited for, not by its alarm
-	mailbox   ring[delivery]
-	published State
-	finished  bool
+// ID returns the address of the process.
+func (p *Process) ID() NodeID { return p.engine().Actor().ID() }
 
-	awaited func() bool // not nil while it is in await
-	pacing  bool        // it is in [friendWorld.Pace]
-
-	pacedOperation int // the argument of that call
-
-	stepNumber int        // see Step
-	asked      *[]uintptr // not nil while it is resumed only to tell its stack
-}
-
-// A delivery is a message in the mailbox of a process.
-type delivery struct {
-	from    NodeID
-	message Message
-	cause   uint64 // the trace event of its delivery
-}
-
-// reserveStack makes the runtime grow the stack of the goroutine at once, and not in several steps that copy it.
-//
-//go:noinline
-func reserveStack(i int) byte {
-	if i == 0 { // always, so the frame is not cleared
-		return 0
-	}
-	var frame [8 << 10]byte
-	return frame[i]
-}
-
-func newProcess(a *actor) *Process {
-	p := &Process{actor: a}
-	p.alarm = a.newTimer(nil)
-	p.ports = uint64(a.incarnation) << 32 // late replies to calls before a crash must not match
-	p.resume, p.stop = iter.Pull(func(yield func(struct{}) bool) {
-		reserveStack(0)
-		p.yield = yield
-		defer func() {
-			thrown := recover()
-			if a.ending != running {
-				panic(interrupted{a}) // also if a deferred function panicked
-			}
-			if p, ok := thrown.(processPanic); ok { // of a function passed to Run
-				panic(p)
-			}
-			if thrown != nil {
-				panic(processPanic{thrown, callers(0)})
-			}
-		}()
-		if a.world.breaks() {
-			runtime.Breakpoint() // the next call is the handler: step into it
-		}
-		a.body(p)
-		p.finished = true
-	})
-	return p
-}
-
-// Step says that what follows is the n-th step of the process, such as its n-th operation. It is a
-// part of the keys of choices that the process causes on machines, so these choices stay the
-// same if other steps are left out.
-func (p *Process) Step(n int) { p.stepNumber = n }
-
-// step lets the process run until it blocks again.
-func (p *Process) step() {
-	if p.world.machines {
-		machine.Restore() //seedbed:allow it only moves memory
-	}
-	p.resume()
-}
-
-// park blocks the process until step is called. Waiting and target describe what
-// it waits for.
-func (p *Process) park(waiting string, target NodeID) {
-	if p.program != nil && p.program.busy() {
-		panic(fmt.Sprintf("sim: a function passed to Process.Run called %s: use package time and the network there", waiting))
-	}
-	p.waiting, p.target, p.woken = waiting, target, false
-	for {
-		if !p.yield(struct{}{}) {
-			p.leave(killed)
-		}
-		if p.asked == nil {
-			break
-		}
-		*p.asked = callers(0)
-	}
-	p.waiting, p.target = "", 0
-	if p.world.breaks() {
-		runtime.Breakpoint() // the process goes on now: step out to its code
-	}
-}
-
-// kill ends a process that has crashed. Go runs its deferred functions, but what
-// they do has no effect.
-func (p *Process) kill() {
-	defer func() {
-		_ = recover()
-		p.ending = running
-	}()
-	p.stop()
-}
-
-// receive handles a message that has arrived at a port of the process.
-func (p *Process) receive(port uint64, from NodeID, m Message) {
-	switch {
-	case p.finished:
-	case port == 0:
-		p.mailbox.push(delivery{from, m, p.world.cause})
-		if p.waiting == waitingForMessage {
-			p.woken = true
-			p.step()
-		}
-	case port == p.port:
-		p.port, p.answer, p.woken = 0, m, true
-		p.step()
-	}
-	// Any other message is a late or duplicate reply to an earlier call.
-}
-
-// Waiting describes what a process is blocked in, such as "Call to node 2". It
-// returns "" if the process has finished or is down. For a server of [World.Program], it describes the goroutines that
-// wait for a mutex.
-func (w *World) Waiting(id NodeID) string {
-	if program, ok := w.actor(id).program.(interface{ blocked() string }); ok {
-		if in := program.blocked(); in != "" {
-			return in
-		}
-	}
-	p := w.actor(id).process
-	switch {
-	case p == nil || p.waiting == "":
-		return ""
-	case p.target != 0:
-		return fmt.Sprintf("%s to %s", p.waiting, w.Name(p.target))
-	default:
-		return p.waiting
-	}
-}
-
-// Client returns the number that identifies a client in the history, counted
-// from 1. It returns 0 for a server.
-func (w *World) Client(id NodeID) int { return w.actor(id).client }
-
-// Clients returns the addresses of all clients, starting with client 1.
-func (w *World) Clients() []NodeID { return w.clients }
-
-// Finished reports whether the function of a process has returned.
-func (w *World) Finished(id NodeID) bool {
-	p := w.actor(id).process
-	return p != nil && p.finished
-}
-
-// Awaits reports whether a client has yet to finish. One that has crashed never will, unless it is being restarted.
-func (w friendWorld) Awaits(client NodeID) bool {
-	a := w.actor(client)
-	if a.state == down {
-		return a.bootLife == a.life()
-	}
-	return !w.Finished(client)
-}
-
-// Lookup returns the address of the server or client with a name.
-func (p *Process) Lookup(name string) (id NodeID, ok bool) {
-	for _, a := range p.world.actors[1:] {
-		if a.name == name {
-			return a.id, true
-		}
-	}
-	return 0, false
-}
-
-// ClientsFinished reports whether the functions of all clients have returned.
-func (w *World) ClientsFinished() bool {
-	return !slices.ContainsFunc(w.clients, func(id NodeID) bool { return !w.Finished(id) })
-}
-
-const waitingForMessage = "Receive"
+// Send sends m to a node and does not wait for a reply. The network may delay,
+// duplicate or lose it.
+func (p *Process) Send(to NodeID, m Message) { p.engine().Actor().Send(to, m) }
 
 // Call sends m to a node and returns the reply, which is the first message sent
 // to the address that m came from. It returns [ErrTimeout] if there is no reply
 // within timeout on the process's monotonic clock. Each call has an address of
 // its own, so a late reply to one call never answers the next.
 func (p *Process) Call(to NodeID, m Message, timeout time.Duration) (Message, error) {
-	answer, err := p.call(to, m, timeout)
-	if p.repeatsRequest() {
-		_, _ = p.call(to, m, timeout) // the client goes by the first answer
-	}
-	return answer, err
-}
-
-func (p *Process) call(to NodeID, m Message, timeout time.Duration) (Message, error) {
-	p.ports++
-	p.port = p.ports
-	p.send(p.id.WithPort(p.port), to, m)
-	p.alarm.Reset(timeout)
-	p.park("Call", to)
-	if !p.woken {
-		p.port = 0
-		return nil, ErrTimeout
-	}
-	p.alarm.Stop()
-	answer := p.answer
-	p.answer = nil
-	return answer, nil
+	return p.engine().Call(to, m, timeout)
 }
 
 // Receive returns the next message sent to the process, other than the replies
@@ -248,31 +44,90 @@ func (p *Process) call(to NodeID, m Message, timeout time.Duration) (Message, er
 // [ErrTimeout] if no message arrives within timeout. To wait without a limit,
 // use [MaxTime].
 func (p *Process) Receive(timeout time.Duration) (from NodeID, m Message, err error) {
-	if p.mailbox.len() == 0 {
-		p.alarm.Reset(timeout)
-		p.park(waitingForMessage, 0)
-		if !p.woken {
-			return 0, nil, ErrTimeout
-		}
-		p.alarm.Stop()
-	} else if p.world.trace != nil { // what it has changed so far is not the work of this message
-		p.recordEnd(true)
-		p.world.sketches.Continue(int(p.id), uint64(len(p.world.trace.Events)))
-		if p.world.breaks() {
-			runtime.Breakpoint() // the process goes on now: step out to its code
-		}
-	}
-	first := p.mailbox.pop()
-	p.world.cause = first.cause
-	return first.from, first.message, nil
+	return p.engine().Receive(timeout)
 }
+
+// Sleep waits for d on the process's monotonic clock.
+func (p *Process) Sleep(d time.Duration) { p.engine().Sleep(d) }
+
+// Lookup returns the address of the server or client with a name.
+func (p *Process) Lookup(name string) (id NodeID, ok bool) { return p.engine().Lookup(name) }
+
+// Step says that what follows is the n-th step of the process, such as its n-th operation. It is a
+// part of the keys of choices that the process causes on machines, so these choices stay the
+// same if other steps are left out.
+func (p *Process) Step(n int) { p.engine().Step(n) }
+
+// Now returns the time on the local wall clock, which may be wrong and may jump.
+func (p *Process) Now() time.Time { return p.engine().Actor().Now() }
+
+// Elapsed returns the time on the local monotonic clock since an arbitrary point.
+func (p *Process) Elapsed() time.Duration { return p.engine().Actor().Elapsed() }
+
+// Disk returns the local disk. Synced data survives crashes; other writes may be
+// lost.
+func (p *Process) Disk() storage.Disk { return p.engine().Actor().Disk() }
+
+// Rand returns the random numbers for one purpose, such as "request ID". Drawing for one
+// purpose does not change the numbers of another. They stay random when a run is shrunk,
+// except those with which a client draws its next "operation": there 0 means none.
+func (p *Process) Rand(purpose string) *choice.Stream { return p.engine().Actor().Rand(purpose) }
+
+// Log adds a message to the trace. It costs almost nothing unless the run is
+// recorded.
+func (p *Process) Log(format string, args ...any) { p.engine().Actor().Log(format, args...) }
+
+// Role records that the process takes a role, such as "orchestrator". An empty
+// role records that it gives up the current one. See [Env.Role].
+func (p *Process) Role(format string, args ...any) { p.engine().Actor().Role(format, args...) }
+
+// Halt ends the process, as log.Fatal would: it does not return. A supervisor
+// starts it again after [Options.RestartAfter].
+func (p *Process) Halt(reason error) { p.engine().Actor().Halt(reason) }
+
+// Point marks a code location where a fault would be interesting. See
+// [Env.Point].
+func (p *Process) Point(name string) { p.engine().Actor().Point(name) }
+
+// Buggify reports whether to take a correct but unusual alternative. See
+// [Env.Buggify].
+func (p *Process) Buggify(alternative string) bool {
+	return p.engine().Actor().Buggify(alternative)
+}
+
+// Always asserts that a property holds now. If ok is false, that is a violation.
+func (p *Process) Always(property string, ok bool) { p.engine().Actor().Always(property, ok) }
+
+// Sometimes records whether a state that some run should reach holds now.
+func (p *Process) Sometimes(situation string, ok bool) {
+	p.engine().Actor().Sometimes(situation, ok)
+}
+
+// Never is like [World.Never].
+func (p *Process) Never(what string, bad bool) { p.engine().Never(what, bad) }
+
+// Eventually is like [World.Eventually].
+func (p *Process) Eventually(property string, ok bool) { p.engine().Eventually(property, ok) }
 
 // Publish sets the abstract state of a server, as [Stated] returns it for a
 // state machine.
-func (p *Process) Publish(s State) { p.published = s }
+func (p *Process) Publish(s State) { record.Publish(p.engine(), s) }
 
-// Sleep waits for d on the process's monotonic clock.
-func (p *Process) Sleep(d time.Duration) {
-	p.alarm.Reset(d)
-	p.park("Sleep", 0)
-}
+// An Operation is a client's operation on the system under test, such as a read
+// or a write. Call OK, Failed or Unknown when it ends; without that, its outcome
+// is unknown.
+type Operation engine.Invocation
+
+// Invoke records in the history that the client begins an operation. It panics
+// if the process is a server.
+func (p *Process) Invoke(input any) Operation { return Operation(p.engine().Invoke(input)) }
+
+// OK records that the operation took effect and returned output.
+func (o Operation) OK(output any) { engine.Invocation(o).End(history.OK, output) }
+
+// Failed records that the operation did not take effect and never will.
+func (o Operation) Failed() { engine.Invocation(o).End(history.Failed, nil) }
+
+// Unknown records that the client stopped waiting for the result. The operation
+// may have taken effect, or may still do so.
+func (o Operation) Unknown() { engine.Invocation(o).End(history.Unknown, nil) }

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -178,7 +180,7 @@ func TestHaltedServerRestarts(t *testing.T) {
 	if reason := w.HaltReason(server); reason == nil || reason.Error() != "received poison" {
 		t.Errorf("halt reason %v", reason)
 	}
-	w.RunFor(sim.DefaultRestartAfter)
+	w.RunFor(engine.DefaultRestartAfter)
 	answered := call(w, server, "hello", time.Second)
 	w.RunFor(time.Second)
 	expect(t, "poison", poison(), "<nil>, timed out at 100ms")
@@ -252,7 +254,7 @@ func TestServerPublishesItsState(t *testing.T) {
 			}
 		})
 		w.RunFor(time.Second)
-		return w.States()
+		return record.States((*engine.World)(w))
 	}
 	expect(t, "pairs", len(states(true)), 3)
 	expect(t, "pairs of servers that publish nothing", len(states(false)), 0)

@@ -4,7 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 )
 
@@ -39,17 +40,17 @@ func TestTimeoutsFollowFromTheTimers(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		start func(*starter, sim.Env)
-		want  friend.Timeouts
+		want  watch.Timeouts
 	}{
-		"no timer":                         {func(*starter, sim.Env) {}, friend.Timeouts{}},
-		"a timer that heartbeats postpone": {watchdog, friend.Timeouts{Timer: 200 * ms, Least: 200 * ms, Most: 400 * ms}},
+		"no timer":                         {func(*starter, sim.Env) {}, watch.Timeouts{}},
+		"a timer that heartbeats postpone": {watchdog, watch.Timeouts{Timer: 200 * ms, Least: 200 * ms, Most: 400 * ms}},
 		"background jobs besides": {
 			func(s *starter, env sim.Env) {
 				watchdog(s, env)
 				every(env, time.Second, func() {})
 				every(env, time.Hour, func() {})
 			},
-			friend.Timeouts{Timer: 200 * ms, Least: 200 * ms, Most: 400 * ms},
+			watch.Timeouts{Timer: 200 * ms, Least: 200 * ms, Most: 400 * ms},
 		},
 		"a job that waits until the server is idle": {
 			func(s *starter, env sim.Env) {
@@ -57,11 +58,11 @@ func TestTimeoutsFollowFromTheTimers(t *testing.T) {
 				job := env.NewTimer(func() {})
 				s.received = func() { job.Reset(10 * time.Minute) }
 			},
-			friend.Timeouts{Timer: 50 * ms, Least: 150 * ms, Most: 1600 * ms},
+			watch.Timeouts{Timer: 50 * ms, Least: 150 * ms, Most: 1600 * ms},
 		},
 		"ticks": {
 			func(_ *starter, env sim.Env) { every(env, 50*ms, beat(env)) },
-			friend.Timeouts{Timer: 50 * ms, Least: 150 * ms, Most: 1600 * ms},
+			watch.Timeouts{Timer: 50 * ms, Least: 150 * ms, Most: 1600 * ms},
 		},
 		"ten ticks until the first election": {
 			func(_ *starter, env sim.Env) {
@@ -73,7 +74,7 @@ func TestTimeoutsFollowFromTheTimers(t *testing.T) {
 					}
 				})
 			},
-			friend.Timeouts{Timer: time.Second, Least: 1500 * ms, Most: 2 * time.Second},
+			watch.Timeouts{Timer: time.Second, Least: 1500 * ms, Most: 2 * time.Second},
 		},
 	} {
 		w := sim.NewWorld(sim.Options{})
@@ -86,7 +87,7 @@ func TestTimeoutsFollowFromTheTimers(t *testing.T) {
 			}
 		})
 		w.RunUntil(5 * time.Second)
-		got := friend.Of(w).Timeouts(5 * time.Second)
+		got := watch.TimeoutsOf((*engine.World)(w), 5*time.Second)
 		if got != c.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
 		}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -87,9 +87,9 @@ func TestOnlyARunThatIsNotRecordedDiscardsItsLogs(t *testing.T) {
 		w := sim.NewWorld(sim.Options{Record: record})
 		discards := make(map[string]bool)
 		w.AddNode("server", func() sim.Node {
-			return &node{start: func(env sim.Env) { discards["server"] = friend.DiscardsLog(env) }}
+			return &node{start: func(env sim.Env) { discards["server"] = narrate.DiscardsLog(env) }}
 		})
-		w.Go("client", func(p *sim.Process) { discards["client"] = friend.DiscardsLog(p) })
+		w.Go("client", func(p *sim.Process) { discards["client"] = narrate.DiscardsLog(p) })
 		w.RunFor(time.Second)
 		expect(t, "discarded logs", discards, map[string]bool{"server": !record, "client": !record})
 	}

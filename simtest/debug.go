@@ -10,21 +10,21 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/shell"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // debug repeats a recorded run in a debugger, if the test was asked to. File has that run, or is "".
-func (p *property) debug(t testing.TB, r *scenarios.Result, file string) {
+func (p *property) debug(t testing.TB, r *runner.Result, file string) {
 	t.Helper()
 	if p.settings.debug == "" || p.debugged {
 		return
 	}
 	p.debugged = true
 	step, err := strconv.Atoi(p.settings.debug)
-	if err != nil || len(friend.Of(r.World).Children().Starts()) > 0 {
+	if err != nil || len(host.Of(r.World).Children().Starts()) > 0 {
 		config := r.Config
 		config.Record = false
 		p.debugProgram(t, config)
@@ -36,7 +36,7 @@ func (p *property) debug(t testing.TB, r *scenarios.Result, file string) {
 }
 
 // debugProgram attaches a debugger to one start of a program, by default its last.
-func (p *property) debugProgram(t testing.TB, config scenarios.Config) {
+func (p *property) debugProgram(t testing.TB, config runner.Config) {
 	t.Helper()
 	name, start := p.settings.debug, 0
 	if i := strings.LastIndexByte(name, ':'); i >= 0 {
@@ -49,7 +49,7 @@ func (p *property) debugProgram(t testing.TB, config scenarios.Config) {
 		if err != nil {
 			return nil, err
 		}
-		return friend.Of(result.World).Children().Starts(), nil
+		return host.Of(result.World).Children().Starts(), nil
 	}
 	starts, err := run(0)
 	switch {
@@ -72,8 +72,8 @@ func (p *property) debugProgram(t testing.TB, config scenarios.Config) {
 
 // debugLine returns the line of a report that says how to debug its last step, or the program which a violation names first;
 // or else "". File has the run, or is "". The command for a program needs neither, since the saved failure runs first.
-func (p *property) debugLine(r *scenarios.Result, file string) string {
-	names := slices.Sorted(maps.Keys(friend.Of(r.World).Children().Starts()))
+func (p *property) debugLine(r *runner.Result, file string) string {
+	names := slices.Sorted(maps.Keys(host.Of(r.World).Children().Starts()))
 	if invoked().container != nil { // which has no terminal
 		return ""
 	}

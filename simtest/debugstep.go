@@ -16,12 +16,13 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -34,9 +35,9 @@ const breakVariable = "SEEDBED_INTERNAL_BREAK"
 var enterHandler string
 
 // stepsWithCode returns the steps of a report in which code runs, by their numbers.
-func stepsWithCode(r *scenarios.Result) map[int]*steps.Step {
+func stepsWithCode(r *runner.Result) map[int]*steps.Step {
 	numbered := make(map[int]*steps.Step)
-	if r.World.HasMachines() {
+	if host.Of(r.World).HasMachines() {
 		return numbered
 	}
 	all := steps.Handlers(r.World)
@@ -50,7 +51,7 @@ func stepsWithCode(r *scenarios.Result) map[int]*steps.Step {
 }
 
 // debugStepLine is debugLine for nodes.
-func (p *property) debugStepLine(r *scenarios.Result, file string) string {
+func (p *property) debugStepLine(r *runner.Result, file string) string {
 	if file == "" {
 		return ""
 	}
@@ -62,7 +63,7 @@ func (p *property) debugStepLine(r *scenarios.Result, file string) string {
 }
 
 // debugStep stops a debugger before a step of the report of a recorded run.
-func (p *property) debugStep(t testing.TB, r *scenarios.Result, file string, number int) error {
+func (p *property) debugStep(t testing.TB, r *runner.Result, file string, number int) error {
 	t.Helper()
 	numbered := stepsWithCode(r)
 	step := numbered[number]
@@ -85,7 +86,7 @@ func (p *property) debugStep(t testing.TB, r *scenarios.Result, file string, num
 }
 
 // breakAt makes a run that stops the debugger of this process before a handler.
-func (p *property) breakAt(t testing.TB, config scenarios.Config, handler int) {
+func (p *property) breakAt(t testing.TB, config runner.Config, handler int) {
 	t.Helper()
 	if !executor.UnderDebugger() { // the breakpoint would end the process
 		t.Fatalf("%s is set, but no debugger is attached", breakVariable)
@@ -96,9 +97,9 @@ func (p *property) breakAt(t testing.TB, config scenarios.Config, handler int) {
 }
 
 // firstLineOf returns the line of the user's code from which a step has first sent, written or logged, or "".
-func firstLineOf(r *scenarios.Result, s *steps.Step) string {
+func firstLineOf(r *runner.Result, s *steps.Step) string {
 	for _, e := range s.Events(sim.SendEvent, sim.DiskEvent, sim.NoteEvent) {
-		calls := friend.Of(r.World).Sketches().Stacks[e.ID]
+		calls := record.Of(r.World).Sketches.Stacks[e.ID]
 		if calls != nil {
 			return fmt.Sprintf("%s:%d", calls[0].File, calls[0].Line)
 		}

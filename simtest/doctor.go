@@ -11,9 +11,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/internal/search/testverdict"
-	"seedbed.example/scenarios"
 )
 
 // SameRun fails the test if two runs of one seed differ, and prints where. They differ if
@@ -25,12 +25,12 @@ func SameRun(t testing.TB, world World, seed uint64) {
 }
 
 // sameRun runs a seed twice, compares, and returns the first run.
-func (p *property) sameRun(t testing.TB, seed uint64) *scenarios.Result {
+func (p *property) sameRun(t testing.TB, seed uint64) *runner.Result {
 	t.Helper()
-	var runs [2]*scenarios.Result
+	var runs [2]*runner.Result
 	for i := range runs {
 		var err error
-		config := scenarios.Config{Seed: seed, Record: true, Mixed: true}
+		config := runner.Config{Seed: seed, Record: true, Mixed: true}
 		if runs[i], err = p.scenario.Run(t.Context(), config); err != nil {
 			t.Fatal(withKnownNames(err))
 		}
@@ -44,7 +44,7 @@ func (p *property) sameRun(t testing.TB, seed uint64) *scenarios.Result {
 	return runs[0]
 }
 
-func lines(r *scenarios.Result) []string {
+func lines(r *runner.Result) []string {
 	return strings.Split(strings.TrimSuffix(r.World.Trace().String(), "\n"), "\n")
 }
 

@@ -10,13 +10,12 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // The maximum number of lines of each part of a report.
@@ -26,7 +25,7 @@ const (
 )
 
 // firstReport is what is known about a failure before it is shrunk.
-func firstReport(r *scenarios.Result, what, command string) string {
+func firstReport(r *runner.Result, what, command string) string {
 	return fmt.Sprintf("%s, and is being shrunk; the smallest run so far is always saved\n    %s\n    To repeat it: %s",
 		what, headline(r.Violations[0]), command)
 }
@@ -74,7 +73,7 @@ func explained(r recorded) string {
 }
 
 // violationText returns the first violation of a run and, if that is only a symptom, its cause.
-func violationText(r *scenarios.Result, violation string, neighbors []explain.Neighbor) string {
+func violationText(r *runner.Result, violation string, neighbors []explain.Neighbor) string {
 	text := prose.Abridge(explain.Titled(r.Violations[0].Checker, violation), maxViolationLines)
 	if len(r.Violations) > 1 {
 		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
@@ -87,7 +86,7 @@ func violationText(r *scenarios.Result, violation string, neighbors []explain.Ne
 }
 
 // writeTrace writes the trace of a recorded run to the file that the environment names.
-func (p *property) writeTrace(r *scenarios.Result) error {
+func (p *property) writeTrace(r *runner.Result) error {
 	path := os.Getenv(traceVariable)
 	if path == "" {
 		return nil
@@ -96,8 +95,8 @@ func (p *property) writeTrace(r *scenarios.Result) error {
 }
 
 // described describes a failing run whose story can't be told: its violation and its faults.
-func described(r *scenarios.Result) string {
-	r = friend.Of(r).Planned()
+func described(r *runner.Result) string {
+	r = r.Planned()
 	first := r.Violations[0]
 	var b strings.Builder
 	b.WriteString(violationText(r, first.Checker+": "+first.Message, nil))
@@ -122,7 +121,7 @@ func size(c *triage.Case) string {
 		return ""
 	}
 	fault := "fault"
-	if len(explain.UnplannedFaults(friend.Of(c.Result).Planned())) > 0 { // the report lists them too
+	if len(explain.UnplannedFaults(c.Result.Planned())) > 0 { // the report lists them too
 		fault = "random fault"
 	}
 	before := prose.Count(s.Before.Faults, fault) + " and " + prose.Count(s.Before.Operations, "operation")

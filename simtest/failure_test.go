@@ -8,11 +8,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -21,7 +22,7 @@ import (
 // longFailure is a failing run with far too much to report.
 func longFailure() *triage.Case {
 	w := sim.NewWorld(sim.Options{})
-	r := &scenarios.Result{World: w, Violations: []checkers.Violation{
+	r := &runner.Result{World: (*engine.World)(w), Violations: []checkers.Violation{
 		{Checker: "panic", Message: "node 1 panicked" + strings.Repeat("\n  a frame", 200)},
 		{Checker: "panic", Message: "node 2 panicked"},
 	}}

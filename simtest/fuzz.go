@@ -14,8 +14,8 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -238,14 +238,14 @@ func takeBytes(bytes *[]byte, n uint64) uint64 {
 }
 
 // config returns the configuration of the run of an input.
-func (in fuzzInput) config() scenarios.Config {
-	return scenarios.Config{Source: newByteSource(in), Mixed: true}
+func (in fuzzInput) config() runner.Config {
+	return runner.Config{Source: newByteSource(in), Mixed: true}
 }
 
 // withoutBytes returns a configuration that repeats the run of an input, and that can be shrunk and saved.
-func withoutBytes(r *scenarios.Result) scenarios.Config {
+func withoutBytes(r *runner.Result) runner.Config {
 	source := r.Config.Source.(*byteSource)
-	config := scenarios.Config{
+	config := runner.Config{
 		Seed: source.seed, Choices: modeOf(source.seed),
 		Plan:  append(faults.Plan{}, r.Plan...), // a nil plan would be drawn
 		Mixed: r.Config.Mixed,

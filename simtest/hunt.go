@@ -17,8 +17,8 @@ import (
 	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // hunt runs seeds until one fails, or all of them if the test keeps going.
@@ -119,7 +119,7 @@ func (p *property) shared(ctx context.Context, log *searchLog, h explore.Hunt) (
 		log.logf("other computers can take part: %s", shell.Current().WithVariables(address, p.commandForRuns(h.From, h.Seeds)))
 	}
 	report, err := fleet.Run(ctx, h, &explore.Worker{
-		Scenarios: []*scenarios.Scenario{p.scenario}, Log: log.logf,
+		Scenarios: []*runner.Scenario{p.scenario}, Log: log.logf,
 		Process: func(ctx context.Context, _ string) *exec.Cmd { return h.Process(ctx) },
 	})
 	if report != nil && len(report.Failures) > 1 && !p.settings.keepGoing {

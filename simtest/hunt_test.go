@@ -9,10 +9,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/sim"
 )
 
 // A logger records what a test logs.
@@ -31,7 +31,7 @@ func TestMissingCoverageFailsTheTest(t *testing.T) {
 	report := &explore.Report{Tally: judge.Tally{
 		Runs: judge.CoverageRuns, Injected: map[string]int{"crash": 7, "pause": 0, "slow": 0},
 		Missed:     map[string]int{"pause": judge.CoverageRuns, "slow": 3}, // few runs had a profile with slow nodes
-		Situations: []sim.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
+		Situations: []engine.Situation{{Name: "a snapshot", Asked: 9}, {Name: "a leader", Asked: 9, Held: 1}},
 	}}
 	log := &logger{}
 	new(property).conclude(log, report.Facts())

@@ -12,8 +12,8 @@ import (
 
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // Options say in the code of a test how its seeds are run. The zero value is what the function [Run] uses.
@@ -59,7 +59,7 @@ const (
 )
 
 // addOptions adds the options of a test to the settings of the environment. The error names each wrong option.
-func (s *settings) addOptions(o Options, scenario *scenarios.Scenario) error {
+func (s *settings) addOptions(o Options, scenario *runner.Scenario) error {
 	err := errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addDepth(o), s.addParameters(o.Parameters, scenario))
 	if faults := o.Parameters["faults"]; faults != "" && namesProfile(o.Strategy) {
 		err = errors.Join(err, fmt.Errorf("%s is %q, which chooses the faults, but %s has faults=%s: want one of them",
@@ -151,7 +151,7 @@ func (s *settings) addDepth(o Options) error {
 // bySeed reports whether the seed of a run is enough to repeat it.
 func (s *settings) bySeed() bool { return (&explore.Hunt{Strategy: s.strategy}).Divisible() }
 
-func (s *settings) addParameters(parameters map[string]string, scenario *scenarios.Scenario) error {
+func (s *settings) addParameters(parameters map[string]string, scenario *runner.Scenario) error {
 	if len(parameters) == 0 {
 		return nil
 	}

@@ -57,7 +57,7 @@ func withOptions(t *testing.T, o Options, variables ...string) (settings, error)
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = s.addOptions(o, scenarios.New("TestX", fairWorld))
+	err = s.addOptions(o, scenarios.New("TestX", fairWorld).Inner())
 	return s, err
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -36,7 +36,7 @@ func hookPlans(rt *rapid.T, w *sim.World, hook planHook) (unhook func()) {
 		own := drawn.shape.MaxDelay
 		if own > 0 && (limit == 0 || own < limit) {
 			limit = own
-			friend.Of(w).Net().LimitDelays(limit)
+			(*engine.World)(w).Network().LimitDelays(limit)
 		}
 		return hook(drawn)
 	}))

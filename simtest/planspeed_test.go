@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -25,11 +25,11 @@ func TestPlanFindsBugsAboutAsFastAsRun(t *testing.T) {
 		"paxos.promiseNotDurable", "primarybackup.splitBrainFailover", "quorum.noWriteBack", "lsm.logWithoutChecksums",
 		"saga.compLost",
 	} {
-		i := slices.IndexFunc(builtin.All(), func(s *scenarios.Scenario) bool {
+		i := slices.IndexFunc(bundled.All(), func(s *runner.Scenario) bool {
 			_, has := s.Mistake(id)
 			return has
 		})
-		scenario := builtin.All()[i]
+		scenario := bundled.All()[i]
 		var hunts, byRun, byRapid int
 		for ; hunts < leastHunts || byRun < leastRuns; hunts++ {
 			hunt := uint64(hunts)
@@ -44,18 +44,18 @@ func TestPlanFindsBugsAboutAsFastAsRun(t *testing.T) {
 }
 
 // runsBySeeds returns how many runs [Run] would make until one fails.
-func runsBySeeds(t *testing.T, s *scenarios.Scenario, mistake string, from uint64) (runs int) {
+func runsBySeeds(t *testing.T, s *runner.Scenario, mistake string, from uint64) (runs int) {
 	for seed := from; ; seed++ {
 		runs++
 		mix := map[string]string{"faults": "mix"} // the default of a test, where a mistake may name a profile that suits it
-		if fails(t, s, scenarios.Config{Mistake: mistake, Seed: seed, Parameters: mix}) {
+		if fails(t, s, runner.Config{Mistake: mistake, Seed: seed, Parameters: mix}) {
 			return runs
 		}
 	}
 }
 
 // runsByRapid does the same for a property whose plan and choices rapid draws, as it does in [Rapid].
-func runsByRapid(t *testing.T, s *scenarios.Scenario, mistake string, seed uint64) (runs int) {
+func runsByRapid(t *testing.T, s *runner.Scenario, mistake string, seed uint64) (runs int) {
 	const most = 20_000
 	setFlag(t, "rapid.seed", fmt.Sprint(seed))
 	setFlag(t, "rapid.checks", fmt.Sprint(most))
@@ -66,12 +66,12 @@ func runsByRapid(t *testing.T, s *scenarios.Scenario, mistake string, seed uint6
 		}
 		runs++
 		source := newRapidSource(rt)
-		found = fails(t, s, scenarios.Config{Mistake: mistake, Source: source, Plan: Plan(rt, shape), LimitPlan: true})
+		found = fails(t, s, runner.Config{Mistake: mistake, Source: source, Plan: Plan(rt, shape), LimitPlan: true})
 	})
 	return runs
 }
 
-func fails(t *testing.T, s *scenarios.Scenario, config scenarios.Config) bool {
+func fails(t *testing.T, s *runner.Scenario, config runner.Config) bool {
 	r, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -80,14 +80,14 @@ func fails(t *testing.T, s *scenarios.Scenario, config scenarios.Config) bool {
 }
 
 // shapeOf returns the shape that a scenario gives to its profile.
-func shapeOf(t *testing.T, s *scenarios.Scenario, mistake string) faults.Shape {
-	var setup scenarios.Setup
+func shapeOf(t *testing.T, s *runner.Scenario, mistake string) faults.Shape {
+	var setup runner.Setup
 	spy := *s
-	spy.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	spy.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup = s.Build(w, values, mistake)
 		return setup
 	}
-	r, err := spy.Run(t.Context(), scenarios.Config{Mistake: mistake, Plan: faults.Plan{}})
+	r, err := spy.Run(t.Context(), runner.Config{Mistake: mistake, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,12 +14,13 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -104,9 +105,9 @@ type rapidSearch struct {
 	aliasing  bool // it has changed a message
 	failedT   bool // the property has failed t, and not rt
 	setup     diagnosis.Series
-	smallest  *scenarios.Result // the recorded run of the failure, or nil
-	source    *rapidSource      // of that run
-	plans     []drawnPlan       // that it has drawn
+	smallest  *runner.Result // the recorded run of the failure, or nil
+	source    *rapidSource   // of that run
+	plans     []drawnPlan    // that it has drawn
 
 	lacksOperator bool // a plan has gone without the actions of its shape
 
@@ -170,8 +171,8 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 	thrown := recover()
 	source.rethrow()
 	complaint := complaintOf(rt, thrown)
-	r := &scenarios.Result{Scenario: s.property.scenario.ID, Config: scenarios.Config{Source: source}}
-	friend.Of(r).Adopt(w, complaint)
+	r := &runner.Result{Scenario: s.property.scenario.ID, Config: runner.Config{Source: source}}
+	r.Adopt((*engine.World)(w), complaint)
 	s.passOnTestCalls(rt, r)
 	s.setup.Add(r)
 	if s.setup.Mistake().Exists() && r.Verdict != checkers.Holds {
@@ -191,7 +192,7 @@ func (s *rapidSearch) finish(rt *rapid.T, w *sim.World, source *rapidSource) {
 			s.property.sumUpAtOnce(headline(r.Violations[0]), "A check of rapid fails", testCommand(s.t.Name()))
 		}
 	}
-	s.lastHash, s.realCode = w.Hash(), w.HasMachines()
+	s.lastHash, s.realCode = w.Hash(), host.Of((*engine.World)(w)).HasMachines()
 
 	// Rapid shrinks a failure only to others with the same stack, so each kind has its own line here. A violation
 	// counts even if the property has skipped the run, as it may do just because the violation has stopped the world.

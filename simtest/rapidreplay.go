@@ -11,11 +11,12 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/record"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -43,9 +44,9 @@ func (s *rapidSearch) shrunk() *triage.Case {
 	drawn, _ := s.longestPlan()
 	s.replaying = make(chan struct{}, 1)
 	p.scenario.Parameters = nil
-	p.scenario.Build = func(*sim.World, scenarios.Values, string) scenarios.Setup { return scenarios.Setup{} }
-	friend.Of(p.scenario).SetDriver(drawn.shape, s.replay)
-	config := scenarios.Config{
+	p.scenario.Build = func(*sim.World, runner.Values, string) runner.Setup { return runner.Setup{} }
+	p.scenario.SetDriver(drawn.shape, s.replay)
+	config := runner.Config{
 		Seed: s.source.seed, Choices: modeOf(s.source.seed), Overrides: s.source.overrides(),
 		Plan: append(faults.Plan{}, drawn.plan...), Guard: s.aliasing,
 	}
@@ -151,13 +152,13 @@ type actionLog struct{ world *sim.World }
 
 func (l actionLog) Write(entry []byte) (int, error) {
 	label, value, isDraw := loggedDraw(entry)
-	world := friend.Of(l.world)
+	world := l.world
 	switch {
 	case !isDraw, label == planLabel: // whose faults have lines of their own
 	case label == "action": // of T.Repeat
-		world.NoteTestAction("action "+value, false)
+		record.Of((*engine.World)(world)).NoteTestAction("action "+value, false)
 	default:
-		world.NoteTestAction(label+" = "+l.withNames(prose.FirstLines(value, 1)), true)
+		record.Of((*engine.World)(world)).NoteTestAction(label+" = "+l.withNames(prose.FirstLines(value, 1)), true)
 	}
 	return len(entry), nil
 }

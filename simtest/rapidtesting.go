@@ -14,7 +14,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // This file makes up for what rapid does not pass on to the Go test.
@@ -63,7 +63,7 @@ func (p *property) shortfall(t *testing.T, held uint64) reason.Reason {
 
 // passOnTestCalls does what a call of t or rt from within the world was meant to do. A node, client or machine has a stack
 // of its own, so such a call has not reached the property, and the world has taken it for a panic at most.
-func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *scenarios.Result) {
+func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *runner.Result) {
 	var first checkers.Violation
 	if r.Verdict == checkers.Violated {
 		first = r.Violations[0]

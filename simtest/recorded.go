@@ -12,17 +12,17 @@ import (
 
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A recorded run has a trace and, if it fails, the neighbors that its explanation and its page compare it with.
 type recorded struct {
-	*scenarios.Result
+	*runner.Result
 	neighbors []explain.Neighbor
 }
 
 // withNeighbors makes the runs that explain a recorded one.
-func (p *property) withNeighbors(t testing.TB, r *scenarios.Result) recorded {
+func (p *property) withNeighbors(t testing.TB, r *runner.Result) recorded {
 	ctx, stop := contextForReport(t)
 	defer stop()
 	return recorded{r, triage.Neighbors(ctx, p.scenario, r)}
@@ -47,7 +47,7 @@ var exports atomic.Int32
 
 // writeDisks writes the disks of a failing run to the directory that the environment names, and returns the line of the
 // report that says so, or "".
-func (p *property) writeDisks(t testing.TB, r *scenarios.Result) string {
+func (p *property) writeDisks(t testing.TB, r *runner.Result) string {
 	t.Helper()
 	dir := os.Getenv(disksVariable)
 	if dir == "" {

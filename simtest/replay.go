@@ -18,7 +18,7 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // replayOne makes the run of a file that its report tells. It makes others only if that run holds without having followed
@@ -93,7 +93,7 @@ func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) 
 }
 
 // holdsInVain reports whether a run holds, but has left out steps, faults or choices of its file.
-func holdsInVain(repro *store.Repro, r *scenarios.Result) bool {
+func holdsInVain(repro *store.Repro, r *runner.Result) bool {
 	if r.Verdict != checkers.Holds || r.Hash == repro.ReportedHash() {
 		return false
 	}
@@ -149,7 +149,7 @@ func (p *property) runsBeside(scenario string) bool {
 }
 
 // sameness says whether a run is the one that the report of a file has told.
-func sameness(repro *store.Repro, r *scenarios.Result) string {
+func sameness(repro *store.Repro, r *runner.Result) string {
 	if r.Hash == repro.ReportedHash() {
 		return fmt.Sprintf("It is the run that was saved, with the trace hash %v.", r.Hash)
 	}
@@ -175,7 +175,7 @@ func (p *property) replayCommand(file string, variables ...string) string {
 
 // commandsFor returns what follows "Run again:" in the report of a recorded run. File has that run, or is "". The command
 // for those who lack the file may be "" if there is one.
-func (p *property) commandsFor(r *scenarios.Result, file, withoutFile string) string {
+func (p *property) commandsFor(r *runner.Result, file, withoutFile string) string {
 	if file == "" || p.served == "" { // only Run reads the variable
 		return withoutFile + p.debugLine(r, "")
 	}
@@ -192,7 +192,7 @@ func (p *property) commandsFor(r *scenarios.Result, file, withoutFile string) st
 
 // fileWith returns a file whose reported run is r, or "". That is the given one unless its list of steps is missing or
 // outdated. A saved file is never changed, so then a temporary one has the list that the report tells.
-func fileWith(r *scenarios.Result, repro *store.Repro, file string) string {
+func fileWith(r *runner.Result, repro *store.Repro, file string) string {
 	isReported := (r.Config.Steps != nil) == (repro.Listed != nil)
 	if isReported && r.Config.Steps != nil {
 		isReported = reflect.DeepEqual(r.Config.Steps.Steps, repro.Listed.List)
@@ -204,7 +204,7 @@ func fileWith(r *scenarios.Result, repro *store.Repro, file string) string {
 }
 
 // temporaryFile saves a run outside the package, and returns the path or "".
-func temporaryFile(r *scenarios.Result) string {
+func temporaryFile(r *runner.Result) string {
 	path, _ := triage.Save(r, func(other *store.Repro) string {
 		return filepath.Join(os.TempDir(), fmt.Sprintf("seedbed-%.8s-%s", r.Hash.String(), reproName(other)))
 	})

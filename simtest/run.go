@@ -14,10 +14,13 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -161,7 +164,7 @@ type property struct {
 	owner           testing.TB                // the test; its world may fail or skip it
 	state           func() executor.TestState // of that test
 	test            string                    // its full name
-	scenario        *scenarios.Scenario
+	scenario        *runner.Scenario
 	settings        settings
 	seeds           Seeds                // that the test has asked for; 0 for a fuzz test or a property of rapid
 	served          string               // see nextRun
@@ -194,14 +197,14 @@ func (p *property) setWorld(world World) {
 			setup.Faults = "" // the options belong to the test as much as its Setup does, and there is nothing to hit
 		}
 		p.noClients.Store(setup.Workload.Store == nil && setup.Workload.Client == nil) //seedbed:allow only for a note
-		p.realCode.Store(w.HasMachines())                                              //seedbed:allow only for a note
+		p.realCode.Store(host.Of((*engine.World)(w)).HasMachines())                    //seedbed:allow only for a note
 		return setup
-	})
+	}).Inner()
 }
 
 // withKnownNames adds to an error about an unknown name the names that exist. From any other it removes secrets.
 func withKnownNames(err error) error {
-	var unknown *scenarios.UnknownError
+	var unknown *runner.UnknownError
 	if errors.As(err, &unknown) {
 		return fmt.Errorf("%w: want one of %s", err, strings.Join(unknown.Known, ", "))
 	}

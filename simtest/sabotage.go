@@ -8,8 +8,8 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // sabotage makes the runs of a hunt that has passed again, under each kind of sabotage that the environment asks for,
@@ -48,7 +48,7 @@ func (p *property) sabotageSeed(t *testing.T, seed uint64) {
 	h.From, h.Seeds = seed, 1
 	if testing.Verbose() {
 		h.Config.Record = true
-		h.Observe = func(r *scenarios.Result) { t.Logf("trace of seed %d under sabotage:\n%s", seed, wholeTrace(r)) }
+		h.Observe = func(r *runner.Result) { t.Logf("trace of seed %d under sabotage:\n%s", seed, wholeTrace(r)) }
 	}
 	p.sabotage(t, h)
 }

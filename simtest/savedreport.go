@@ -7,17 +7,16 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // recordReplay returns the run of a replay that a report tells. It has a trace only if somebody will read that.
 func (p *property) recordReplay(t testing.TB, replay *replayer.Replay) (recorded, error) {
-	request, run := requested(t), friend.Of(replay.Result).Listed()
+	request, run := requested(t), replay.Result.Listed()
 	fails := run.Verdict == checkers.Violated
 	isExplained := fails && !judge.Known(p.settings.ignore, run.Violations) && replay.Renewal == "" && !request.Shrink
 	isWanted := request.Page != "" || request.PostMortem != "" || fails && os.Getenv(traceVariable) != ""
@@ -36,7 +35,7 @@ func (p *property) recordReplay(t testing.TB, replay *replayer.Replay) (recorded
 		return recorded{}, errors.New("it holds when it runs again, so it depends on something outside of its world")
 	}
 	if replay.Result.Verdict == checkers.Unknown { // as it is if the file is stale, which its run does not know
-		friend.Of(run).SetUnknown(friend.Of(replay.Result).WhyUnknown())
+		run.SetUnknown(replay.Result.WhyUnknown())
 	}
 	if !isExplained {
 		return recorded{Result: run}, nil
@@ -60,10 +59,10 @@ func (p *property) reportSaved(t testing.TB, file, reported string, run recorded
 
 // asList returns a saved failure as a short list of steps, if its file has none that still fails. Whoever asks for the
 // exact run or for its trace gets the run of the file.
-func (p *property) asList(t testing.TB, r *scenarios.Result) *scenarios.Result {
+func (p *property) asList(t testing.TB, r *runner.Result) *runner.Result {
 	if r.Verdict != checkers.Violated || r.Config.Steps != nil || requested(t).Exact || os.Getenv(traceVariable) != "" {
 		return r
 	}
 	p.triage(t).Shrink.List(t.Context(), r)
-	return friend.Of(r).Listed()
+	return r.Listed()
 }

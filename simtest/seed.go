@@ -7,11 +7,11 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // firstRun returns the configuration of the run with which a hunt from this seed begins.
-func (p *property) firstRun(t testing.TB, seed uint64) scenarios.Config {
+func (p *property) firstRun(t testing.TB, seed uint64) runner.Config {
 	t.Helper()
 	h := p.newHunt()
 	h.From = seed

@@ -18,8 +18,8 @@ import (
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/scenarios"
 )
 
 // The environment variables that change what a test runs.
@@ -49,27 +49,27 @@ const (
 
 // settings are the values of these variables, and the [Options] of a test.
 type settings struct {
-	notes     []string         // about the plan in a file, and about settings without effect
-	one       bool             // run only one seed
-	seed      uint64           // that seed
-	hash      string           // of the failure for which the command was printed; "" if not set
-	from      uint64           // the first seed
-	seeds     uint64           // number of seeds to run; 0 if not set
-	length    time.Duration    // real time to run seeds for; 0 if not set
-	set       string           // parameters, as the variable has them
-	config    scenarios.Config // the same as a configuration for every run
-	strategy  string           // that chooses the runs; "" runs one seed after another
-	depth     int              // of that strategy; 0 for its default
-	depthText string           // the value of the variable alone, for commands
-	ignore    *regexp.Regexp   // known failures; nil for none
-	fleet     string           // address of the server that shares the hunt with other machines; "" for none
-	hunts     uint64           // number of hunts to measure instead; 0 if not set
-	doctor    uint64           // number of seeds to check for determinism instead; 0 if not set
-	doctorOut string           // file for the results of that
-	keepGoing bool             // after a failure
-	debug     string           // the step or the program to debug in the first failure; "" for none
-	replay    string           // the file whose reported run is the only one; "" for none
-	sabotage  []sabotage.Kind  // with which to repeat the runs of a test that passes
+	notes     []string        // about the plan in a file, and about settings without effect
+	one       bool            // run only one seed
+	seed      uint64          // that seed
+	hash      string          // of the failure for which the command was printed; "" if not set
+	from      uint64          // the first seed
+	seeds     uint64          // number of seeds to run; 0 if not set
+	length    time.Duration   // real time to run seeds for; 0 if not set
+	set       string          // parameters, as the variable has them
+	config    runner.Config   // the same as a configuration for every run
+	strategy  string          // that chooses the runs; "" runs one seed after another
+	depth     int             // of that strategy; 0 for its default
+	depthText string          // the value of the variable alone, for commands
+	ignore    *regexp.Regexp  // known failures; nil for none
+	fleet     string          // address of the server that shares the hunt with other machines; "" for none
+	hunts     uint64          // number of hunts to measure instead; 0 if not set
+	doctor    uint64          // number of seeds to check for determinism instead; 0 if not set
+	doctorOut string          // file for the results of that
+	keepGoing bool            // after a failure
+	debug     string          // the step or the program to debug in the first failure; "" for none
+	replay    string          // the file whose reported run is the only one; "" for none
+	sabotage  []sabotage.Kind // with which to repeat the runs of a test that passes
 
 	// These are set by addOptions, which also adds the options to config, strategy and ignore.
 	strategyText string         // the value of the variable alone, for commands

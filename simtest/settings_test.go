@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -30,8 +30,8 @@ func TestReadSettings(t *testing.T) {
 	if err := os.WriteFile(plan, []byte(`[{"at": "1s", "fault": "pause", "node": 2}]`), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	parameters := func(list ...string) scenarios.Config {
-		config := scenarios.Config{Parameters: make(map[string]string)}
+	parameters := func(list ...string) runner.Config {
+		config := runner.Config{Parameters: make(map[string]string)}
 		for _, assignment := range list {
 			name, value, _ := strings.Cut(assignment, "=")
 			config.Parameters[name] = value

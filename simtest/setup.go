@@ -6,8 +6,8 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/pipeline/diagnosis"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // failSetup fails a test whose set-up does not work. Command runs a seed that shows it, or is "".
@@ -23,7 +23,7 @@ func (p *property) failSetup(t testing.TB, mistake reason.Reason, command string
 }
 
 // setupFails fails the test if a single run has gone wrong because the set-up does not work, and reports whether it has.
-func (p *property) setupFails(t testing.TB, r *scenarios.Result) bool {
+func (p *property) setupFails(t testing.TB, r *runner.Result) bool {
 	t.Helper()
 	if !diagnosis.Suspect(r) {
 		return false

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -71,7 +72,7 @@ func TestBytesCanGiveEveryAnswer(t *testing.T) {
 
 func TestEmptyAndZeroInputsGiveBenignRun(t *testing.T) {
 	p := newProperty(t, unsyncedWorld)
-	benign, err := p.scenario.Run(t.Context(), scenarios.Config{Choices: choice.Mode{Benign: true}, Plan: faults.Plan{}})
+	benign, err := p.scenario.Run(t.Context(), runner.Config{Choices: choice.Mode{Benign: true}, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // This file deals with worlds that call t.Error, t.Fatal or t.Skip, directly or through a library of assertions.
@@ -29,7 +29,7 @@ func watch(t testing.TB) func() executor.TestState {
 
 // testError returns an error if a run has changed the state of the test from what it was before, and has no violation
 // to report instead.
-func (p *property) testError(before executor.TestState, r *scenarios.Result) error {
+func (p *property) testError(before executor.TestState, r *runner.Result) error {
 	after := p.state()
 	if after == before || executor.Stands(r.Violations, after) {
 		return nil
@@ -38,7 +38,7 @@ func (p *property) testError(before executor.TestState, r *scenarios.Result) err
 }
 
 // runAlone makes a run that is no part of a hunt. If it is recorded, what it prints goes to the terminal.
-func (p *property) runAlone(t testing.TB, config scenarios.Config) (*scenarios.Result, error) {
+func (p *property) runAlone(t testing.TB, config runner.Config) (*runner.Result, error) {
 	before := p.state()
 	result, err := executor.Executor{Scenario: p.scenario, Echo: echoOfOneRun}.Run(t.Context(), config)
 	if err != nil {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // readable makes a text fit for the output of a test, if it has keys, values, names or logs of the system.
@@ -14,4 +14,4 @@ func readable(text string) string { return prose.ForTerminal(prose.Shorten(text)
 func excerpt(text string) string { return readable(prose.Abridge(text, maxViolationLines)) }
 
 // wholeTrace returns the trace of a recorded run for the output of a test.
-func wholeTrace(r *scenarios.Result) string { return prose.ForTerminal(fmt.Sprint(r.World.Trace())) }
+func wholeTrace(r *runner.Result) string { return prose.ForTerminal(fmt.Sprint(r.World.Trace())) }

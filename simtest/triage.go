@@ -12,13 +12,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the
@@ -30,7 +30,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 
 	how := p.triage(t)
 	if failure.Began == nil { // otherwise the hunt has kept going, and has printed each symptom as it found it
-		how.Shrink.Announce = func(r *scenarios.Result) { announce(t, firstReport(r, what, command)) }
+		how.Shrink.Announce = func(r *runner.Result) { announce(t, firstReport(r, what, command)) }
 	}
 	log := &searchLog{t: t}
 	how.Shrink.Display = progress.New(progress.Log(log.announce), progress.LogInterval)
@@ -54,13 +54,13 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	// The explanation needs one more run. If that is impossible, the report goes without it.
 	account := described(c.Result)
 	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c), command, savedLine(c))
-	if c.Result.World.HasMachines() && executor.Blocked() != nil {
+	if host.Of(c.Result.World).HasMachines() && executor.Blocked() != nil {
 		t.Error(brief)
 		p.noteFailure(account, what, command)
 		return
 	}
 	name := reproName(store.NewRepro(c.Result))
-	savedHash := friend.Of(c.Result).Listed().Hash
+	savedHash := c.Result.Listed().Hash
 	c.Result, err = triage.Record(t.Context(), p.scenario, c.Result)
 	if err == nil && c.Result.Hash != savedHash {
 		defer p.noteNondeterminism(t, "two runs of this failure differ", p.realCode.Load())

@@ -6,7 +6,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/faults"
 )
 
 func scenarioOf(t *testing.T, name string) *scenarios.Scenario {
@@ -49,16 +48,4 @@ func TestStylesFindTheirFlaws(t *testing.T) {
 			t.Errorf("%d seeds hold", seeds)
 		})
 	}
-}
-
-func TestSweepAppendsToATornRecord(t *testing.T) {
-	s := scenarioOf(t, "snaplog-torn-tail")
-	calm := mustRun(t, s, scenarios.Config{Plan: faults.Plan{}, Sweep: 2, Mixed: true})
-	for _, plan := range slices.Concat(calm.Places...) {
-		tears := slices.ContainsFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "powerloss" })
-		if tears && len(plan) >= 3 && mustRun(t, s, scenarios.Config{Plan: plan}).Verdict == checkers.Violated {
-			return
-		}
-	}
-	t.Errorf("all plans of %d places hold", len(calm.Places))
 }

@@ -30,7 +30,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/bundled/raftscenario"
 	"seedbed.example/internal/command/invocation"
@@ -40,8 +39,8 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // mistake breaks a rule of Raft. "go run ./examples/raft list raft" prints the others.
@@ -110,8 +109,8 @@ func tour(ctx context.Context, output io.Writer) error {
 }
 
 // onCluster configures three servers with fixed timeouts, whose reports are short. The mistake may be "".
-func onCluster(mistake string) scenarios.Config {
-	return scenarios.Config{
+func onCluster(mistake string) runner.Config {
+	return runner.Config{
 		Parameters: map[string]string{"nodes": "3", "tuning": "fixed"},
 		Mistake:    mistake,
 		Mixed:      true, // as in the command, so that a seed is the same run there
@@ -119,7 +118,7 @@ func onCluster(mistake string) scenarios.Config {
 }
 
 // showHolds makes a search that must hold, and prints what it has shown.
-func showHolds(ctx context.Context, p printer.Printer, config scenarios.Config) error {
+func showHolds(ctx context.Context, p printer.Printer, config runner.Config) error {
 	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
 	report, err := hunt.Run(ctx)
 	if err != nil {
@@ -134,7 +133,7 @@ func showHolds(ctx context.Context, p printer.Printer, config scenarios.Config) 
 }
 
 // findFailure makes a search that must find a history which is not linearizable. It shrinks that run, and saves it in dir.
-func findFailure(ctx context.Context, config scenarios.Config, dir string) (*triage.Case, error) {
+func findFailure(ctx context.Context, config runner.Config, dir string) (*triage.Case, error) {
 	hunt := explore.Hunt{Scenario: raft, Config: config, Seeds: seeds}
 	report, err := hunt.Run(ctx)
 	if err != nil {
@@ -169,7 +168,7 @@ func explain(ctx context.Context, p printer.Printer, file, page string) error {
 	}
 
 	// The story is that of the file's short list of steps. The neighbors, which each lack one fault, show what it needs.
-	told := friend.Of(replay.Result).Listed()
+	told := replay.Result.Listed()
 	neighbors := triage.Neighbors(ctx, raft, told)
 	draw := func(w io.Writer) error { return triage.Page(raft, told, neighbors...).Write(ctx, w) }
 	if err := atomicfile.Write(page, draw); err != nil {

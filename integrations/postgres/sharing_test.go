@@ -9,7 +9,6 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -30,7 +29,7 @@ func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
 		if err != nil || len(result.Violations) > 0 {
 			t.Fatalf("%s: %v %v", sql, err, result.Violations)
 		}
-		said = friend.Of(result).Evidence().Slowdowns
+		said = result.Evidence().Slowdowns
 	}
 	run("select") // the first run of a process is repeated anyway
 	run(sql)
@@ -92,7 +91,7 @@ func TestSummaryNamesWhatIsNotSimulated(t *testing.T) {
 		})
 		return scenarios.Setup{Faults: "calm"}
 	}).Run(t.Context(), scenarios.Config{}))
-	shown := friend.Of(result).Evidence()
+	shown := result.Evidence()
 	checkOrder(t, shown.Summary(), "1 run used inet_client_addr of PostgreSQL, which is not simulated")
 }
 
@@ -121,7 +120,7 @@ func TestSummarySaysWhyRunsNeedTheirOwnServer(t *testing.T) {
 			must(c.Exec(ctx, "insert into audit values (2)"))
 			must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/postgres"))
 		}).with(options).once(t, scenarios.Config{})
-		all.Add(new(friend.Of(must(result, err)).Evidence()))
+		all.Add(new(must(result, err).Evidence()))
 	}
 	causes["reader"], causes["postgres"] = "a role with a connection limit", "a connection to another database"
 	for example, cause := range causes {

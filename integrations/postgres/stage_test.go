@@ -11,8 +11,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/host"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -208,9 +208,9 @@ func (o *simulatedOperator) outside(f func(), wait time.Duration) {
 	time.Sleep(wait)
 }
 
-func (o *simulatedOperator) database() friend.Database { return friend.Of(o.world).Database(int(o.id)) }
-func (o *simulatedOperator) url() string               { return scriptURL }
-func (o *simulatedOperator) sometimes(func())          { time.Sleep(5 * time.Millisecond) }
+func (o *simulatedOperator) database() host.Database { return o.world.Database(int(o.id)) }
+func (o *simulatedOperator) url() string             { return scriptURL }
+func (o *simulatedOperator) sometimes(func())        { time.Sleep(5 * time.Millisecond) }
 
 func (o *simulatedOperator) crash() {
 	o.outside(func() { o.world.Crash(o.id) }, time.Second)

@@ -12,7 +12,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -64,7 +63,7 @@ func TestExcusedAssertionHidesNoLaterFailure(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			shown := friend.Of(result).Evidence()
+			shown := result.Evidence()
 			if excused := shown.Count(evidence.ExcusedAssertions); result.Verdict != want || excused != 3 {
 				t.Errorf("%s, %s: got %s after %d excused failures, want %s after 3", version, argument, result.Verdict, excused, want)
 			}

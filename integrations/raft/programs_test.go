@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -113,7 +112,7 @@ func TestManyStarts(t *testing.T) {
 		if err != nil || len(r.Violations) > 0 {
 			t.Fatalf("seed %d: %v, %v", seed, r, err)
 		}
-		for _, n := range friend.Of(r.World).Children().Starts() {
+		for _, n := range r.World.Children().Starts() {
 			done += n
 		}
 		if done >= (len(used)+1)*starts/looks {

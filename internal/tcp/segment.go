@@ -63,3 +63,6 @@ func (s *Segment) String() string {
 	}
 	return b.String()
 }
+
+// PacketEnds returns the addresses. It tells the engine that a message is for a kernel.
+func (g *Segment) PacketEnds() (from, to netip.AddrPort) { return g.From, g.To }

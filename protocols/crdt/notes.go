@@ -3,7 +3,7 @@ package crdt
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -49,7 +49,7 @@ func (r *Replica) noteMerge(from sim.NodeID, other, merged Document) {
 			continue
 		}
 		note := fmt.Sprintf("merges its %s (%s) with %s's (%s), and gets %s",
-			object, own, sketch.Name(r.env, from), theirs, result)
+			object, own, narrate.Name(r.env, from), theirs, result)
 		if note != r.noted[merging{from, object}] {
 			r.noted[merging{from, object}] = note
 			r.env.Log("%s", note)

@@ -8,8 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 )
@@ -85,11 +84,11 @@ func New(options Options) *Replica {
 
 // Start implements [sim.Node].
 func (r *Replica) Start(env sim.Env) {
-	sketch.Attach(env, r.sketch)
+	narrate.Attach(env, r.sketch)
 	r.env = env
-	if !friend.DiscardsLog(env) {
+	if !narrate.DiscardsLog(env) {
 		r.noted = make(map[merging]string)
-		sketch.CaptionWith(env, r.caption)
+		narrate.CaptionWith(env, r.caption)
 	}
 	log, records, err := wal.Open(env.Disk(), "log")
 	for _, record := range records {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 )
@@ -46,8 +46,8 @@ func NewBroker(o Options) *Broker { return &Broker{options: o.withDefaults()} }
 
 // Start implements [sim.Node]. All consumers have to join their groups again.
 func (b *Broker) Start(env sim.Env) {
-	sketch.Attach(env, b.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, b.sketch)
+	narrate.CaptionWith(env, caption)
 	b.env, b.last = env, make(map[uint64]uint64)
 	b.flush, b.expire = env.NewTimer(b.onFlush), env.NewTimer(b.onExpire)
 	log, entries, err := wal.Open(env.Disk(), "log")

@@ -3,7 +3,7 @@ package delivery
 import (
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -27,7 +27,7 @@ func Consumer(o Options, group, topic string) func(p *sim.Process) {
 	o = o.withDefaults()
 	return func(p *sim.Process) {
 		c := &consumer{Process: p, options: o, group: group}
-		sketch.Attach(p, c.sketch)
+		narrate.Attach(p, c.sketch)
 		for {
 			switch m := c.ask(&Poll{group, topic, c.generation}).(type) {
 			case *Rebalanced:

@@ -4,8 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +19,7 @@ func describeID(id uint64) string {
 
 // noteStored is called before the broker stores a record. Last is the last number that it has of that producer.
 func (b *Broker) noteStored(m *Produce, last uint64) {
-	if friend.DiscardsLog(b.env) {
+	if narrate.DiscardsLog(b.env) {
 		return
 	}
 	stores := fmt.Sprintf("stores record %s as number %d of producer ID %s", m.Text, m.Sequence, describeID(m.Producer))
@@ -33,7 +32,7 @@ func (b *Broker) noteStored(m *Produce, last uint64) {
 
 func (b *Broker) noteNotStored(m *Produce, last uint64) {
 	switch {
-	case friend.DiscardsLog(b.env):
+	case narrate.DiscardsLog(b.env):
 	case m.Sequence <= last:
 		b.env.Log("ignores record %s as a duplicate: it is number %d, and producer ID %s has reached %d",
 			m.Text, m.Sequence, describeID(m.Producer), last)
@@ -43,26 +42,26 @@ func (b *Broker) noteNotStored(m *Produce, last uint64) {
 }
 
 func (b *Broker) noteGeneration(g *group) {
-	if friend.DiscardsLog(b.env) {
+	if narrate.DiscardsLog(b.env) {
 		return
 	}
 	for _, m := range g.members {
 		b.env.Log("gives %s %v in generation %d of %s",
-			sketch.Name(b.env, m.id), partitionList(g.owned(m)), g.generation, g.name)
+			narrate.Name(b.env, m.id), partitionList(g.owned(m)), g.generation, g.name)
 	}
 }
 
 func (b *Broker) noteFenced(from sim.NodeID, m *Commit) {
-	if !friend.DiscardsLog(b.env) {
-		b.env.Log("refuses the commit of %s: generation %d is over", sketch.Name(b.env, from), m.Generation)
+	if !narrate.DiscardsLog(b.env) {
+		b.env.Log("refuses the commit of %s: generation %d is over", narrate.Name(b.env, from), m.Generation)
 	}
 }
 
 func (b *Broker) noteCommit(from sim.NodeID, m *Commit, g *group) {
-	if friend.DiscardsLog(b.env) {
+	if narrate.DiscardsLog(b.env) {
 		return
 	}
-	text := fmt.Sprintf("stores offset %d of partition %d for %s", m.Offset, m.Partition, sketch.Name(b.env, from))
+	text := fmt.Sprintf("stores offset %d of partition %d for %s", m.Offset, m.Partition, narrate.Name(b.env, from))
 	if len(m.Results) > 0 {
 		text += ", with the results of " + describeRecords(m.Results)
 	}
@@ -73,14 +72,14 @@ func (b *Broker) noteCommit(from sim.NodeID, m *Commit, g *group) {
 }
 
 func (p *producer) noteStart() {
-	if !friend.DiscardsLog(p.Process) {
+	if !narrate.DiscardsLog(p.Process) {
 		p.Log("starts with producer ID %s, at record number %d", describeID(p.id), p.stored+1)
 	}
 }
 
 // noteStored is called when the broker has acknowledged more records, up to the number stored.
 func (p *producer) noteStored(stored int) {
-	if friend.DiscardsLog(p.Process) {
+	if narrate.DiscardsLog(p.Process) {
 		return
 	}
 	var texts []string
@@ -93,7 +92,7 @@ func (p *producer) noteStored(stored int) {
 // noteOrder says in which order a consumer processes a batch and commits its offset.
 func (c *consumer) noteOrder(b *Batch) {
 	switch {
-	case friend.DiscardsLog(c.Process):
+	case narrate.DiscardsLog(c.Process):
 	case c.options.Guarantee == EffectivelyOnce:
 		c.Log("commits the offset together with the results of %s", describeRecords(b.Records))
 	case c.options.Guarantee == AtLeastOnce && c.options.Rules.EffectFirst:
@@ -104,7 +103,7 @@ func (c *consumer) noteOrder(b *Batch) {
 }
 
 func (c *consumer) noteEffect(record string) {
-	if !friend.DiscardsLog(c.Process) {
+	if !narrate.DiscardsLog(c.Process) {
 		c.Log("processes record %s", record)
 	}
 }

@@ -3,7 +3,7 @@ package delivery
 import (
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
@@ -32,7 +32,7 @@ func Producer(o Options, topic string, source *Source) func(p *sim.Process) {
 	}
 	return func(process *sim.Process) {
 		p := &producer{Process: process, options: o, source: source, topic: topic, id: o.Rules.ProducerID(process)}
-		sketch.Attach(process, p.sketch)
+		narrate.Attach(process, p.sketch)
 		p.stored = p.start()
 		p.sent = p.stored
 		p.noteStart()

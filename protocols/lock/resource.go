@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -34,7 +34,7 @@ func NewResource(o Options) *Resource { return &Resource{rules: o.withDefaults()
 
 // Start implements [sim.Node].
 func (r *Resource) Start(env sim.Env) {
-	sketch.Attach(env, r.sketch)
+	narrate.Attach(env, r.sketch)
 	r.env, r.values = env, make(map[string]*value)
 }
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -57,8 +57,8 @@ func NewServer(o Options) *Server { return &Server{options: o.withDefaults()} }
 // Start implements [sim.Node]. The server doesn't know how long it was down, so all locks
 // are held for a whole lease from now on.
 func (s *Server) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, s.sketch)
+	narrate.CaptionWith(env, caption)
 	s.env, s.locks = env, make(map[string]*lock)
 	data, err := wal.Load(env.Disk(), "grants")
 	if err != nil {
@@ -129,7 +129,7 @@ func (s *Server) Status() string {
 	var locks []string
 	for _, name := range slices.Sorted(maps.Keys(s.locks)) {
 		l := s.locks[name]
-		text := fmt.Sprintf("%s held by %s with token %d", name, sketch.Name(s.env, l.holder), l.token)
+		text := fmt.Sprintf("%s held by %s with token %d", name, narrate.Name(s.env, l.holder), l.token)
 		if l.expires == 0 {
 			text = name + " released"
 		}

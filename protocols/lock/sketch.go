@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // sketch shows the lock of the last request: its holder, its token and its lease.
@@ -19,7 +20,7 @@ func (s *Server) sketch(k *sketch.Sketch) {
 	holder, lease := "nobody", sketch.None
 	if l.expires > 0 {
 		// The card changes only with an event of the server, so it can't count the lease down.
-		holder, lease = sketch.Name(s.env, l.holder), s.options.Lease.String()
+		holder, lease = narrate.Name(s.env, l.holder), s.options.Lease.String()
 	}
 	if l.expires > 0 && l.expires <= s.env.Elapsed() {
 		lease = "expired"

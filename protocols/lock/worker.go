@@ -3,7 +3,7 @@ package lock
 import (
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/values"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -21,7 +21,7 @@ func Points() []string { return []string{storing} }
 func Worker(o Options) func(p *sim.Process) {
 	return func(p *sim.Process) {
 		w := &worker{Process: p, options: o.withDefaults()}
-		sketch.Attach(p, w.sketch)
+		narrate.Attach(p, w.sketch)
 		for {
 			from, m, err := p.Receive(sim.MaxTime)
 			if err != nil {

@@ -7,9 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -75,8 +74,8 @@ func NewServer(o Options) *Server { return &Server{options: o.withDefaults()} }
 
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, s.sketch)
+	narrate.CaptionWith(env, caption)
 	s.env, s.requests, s.scans = env, make(map[sim.NodeID]uint64), make(map[sim.NodeID]uint64)
 	var err error
 	if s.store, err = open(env.Disk(), &s.options, env.Point); err != nil {
@@ -84,7 +83,7 @@ func (s *Server) Start(env sim.Env) {
 		env.Always("the store opens after a crash", !errors.Is(err, ErrCorrupt))
 		env.Halt(err)
 	}
-	if !friend.DiscardsLog(env) {
+	if !narrate.DiscardsLog(env) {
 		s.store.notes, s.store.synced = env, s.store.written
 		env.Log("opens the store, and finds %s", prose.Count(s.store.written, "write"))
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -81,7 +81,7 @@ func NewBroker(o BrokerOptions) *Broker {
 
 // Start implements [sim.Node].
 func (b *Broker) Start(env sim.Env) {
-	sketch.Attach(env, b.sketch)
+	narrate.Attach(env, b.sketch)
 	b.env = env
 	for _, binding := range b.options.Bindings {
 		if b.queue(binding.Consumer) == nil {

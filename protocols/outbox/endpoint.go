@@ -1,7 +1,7 @@
 package outbox
 
 import (
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -27,7 +27,7 @@ type Endpoint struct {
 // the state itself.
 func Open(env sim.Env, state State, effect func(Message) Transaction, o Options) *Endpoint {
 	// A service without rules of its own is about something else, from which notes on the outbox would distract.
-	explains := o.Rules != nil && !friend.DiscardsLog(env)
+	explains := o.Rules != nil && !narrate.DiscardsLog(env)
 	if o.Rules == nil {
 		o.Rules = Correct()
 	}

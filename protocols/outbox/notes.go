@@ -3,8 +3,8 @@ package outbox
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // The notes of a database say in recorded runs what its rules have decided.
@@ -75,9 +75,9 @@ func (d *Database) notePublication(id ID) {
 // noteArrival says what the inbox knows of a message that is delivered.
 func (d *Database) noteArrival(id ID, seen bool) {
 	switch {
-	case seen && !friend.DiscardsLog(d.host):
-		d.host.Log("ignores message %d of %s, which its inbox has", id.Sequence, sketch.Name(d.host, id.Source))
+	case seen && !narrate.DiscardsLog(d.host):
+		d.host.Log("ignores message %d of %s, which its inbox has", id.Sequence, narrate.Name(d.host, id.Source))
 	case d.explains:
-		d.host.Log("finds message %d of %s new", id.Sequence, sketch.Name(d.host, id.Source))
+		d.host.Log("finds message %d of %s new", id.Sequence, narrate.Name(d.host, id.Source))
 	}
 }

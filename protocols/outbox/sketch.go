@@ -3,6 +3,7 @@ package outbox
 import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // sketch describes the broker for the picture of the cluster.
@@ -10,7 +11,7 @@ func (b *Broker) sketch(s *sketch.Sketch) {
 	var consumers []string
 	for _, q := range b.queues {
 		if len(q.pending) > 0 {
-			consumers = append(consumers, sketch.Name(b.env, q.consumer))
+			consumers = append(consumers, narrate.Name(b.env, q.consumer))
 		}
 	}
 	if consumers == nil {

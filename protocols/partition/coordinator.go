@@ -3,7 +3,7 @@ package partition
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/rpc"
 	"seedbed.example/protocols/wal"
@@ -29,7 +29,7 @@ func NewCoordinator(o Options) *Coordinator { return &Coordinator{options: o.wit
 
 // Start implements [sim.Node].
 func (c *Coordinator) Start(env sim.Env) {
-	sketch.Attach(env, c.sketch)
+	narrate.Attach(env, c.sketch)
 	c.env, c.request = env, rpc.NewRequest(env, c.options.waits(env), nil)
 	c.known, c.resize.Servers = c.options.first(), c.options.Servers[:c.options.First]
 	data, err := wal.Load(env.Disk(), "map")

@@ -1,21 +1,21 @@
 package partition
 
 import (
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.
 
 // noteAnswer notes an answer for a key that the server does not own. The others are routine.
 func (s *Server) noteAnswer(m *Request, owned bool) {
-	if !owned && !friend.DiscardsLog(s.env) {
+	if !owned && !narrate.DiscardsLog(s.env) {
 		s.env.Log("answers %v from its copy of a shard that it has handed over", m.Input)
 	}
 }
 
 func (s *Server) noteRefusal(m *Request, reason string) {
-	if !friend.DiscardsLog(s.env) {
+	if !narrate.DiscardsLog(s.env) {
 		s.env.Log("refuses %v: %s", m.Input, reason)
 	}
 }
@@ -23,7 +23,7 @@ func (s *Server) noteRefusal(m *Request, reason string) {
 // noteCopy says what the old owner does with a shard when it sends the last part.
 func (s *Server) noteCopy(m *Copy) {
 	switch {
-	case !m.Last || len(m.Records) == 0 || friend.DiscardsLog(s.env):
+	case !m.Last || len(m.Records) == 0 || narrate.DiscardsLog(s.env):
 	case s.rules.KeepUntilStored:
 		s.env.Log("keeps its copy until node %v has stored the shard", m.Move.To)
 	default:
@@ -32,7 +32,7 @@ func (s *Server) noteCopy(m *Copy) {
 }
 
 func (c *Coordinator) noteResize(m *Resize) {
-	if !friend.DiscardsLog(c.env) {
-		c.env.Log("spreads the shards over %s", sketch.And(sketch.NamesOf(c.env, m.Servers)))
+	if !narrate.DiscardsLog(c.env) {
+		c.env.Log("spreads the shards over %s", sketch.And(narrate.NamesOf(c.env, m.Servers)))
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/values"
 	"seedbed.example/sim"
@@ -83,8 +83,8 @@ func NewServer(o Options) *Server {
 
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, s.sketch)
+	narrate.CaptionWith(env, caption)
 	s.env = env
 	first := state{known: s.options.first(), change: 1} // a new owner that has all changes up to 0 has none
 	first.owned = first.known.Shards.of(env.ID())

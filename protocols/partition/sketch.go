@@ -3,6 +3,7 @@ package partition
 import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // sketch shows the values that the server owns, those of which it only has a copy, and the shard that it gives away.
@@ -28,7 +29,7 @@ func (s *Server) sketch(k *sketch.Sketch) {
 	if s.move.Number == 0 {
 		k.Field("moves", "nothing")
 	} else {
-		k.Short("moves", "a shard to %s", sketch.Name(s.env, s.move.To))
+		k.Short("moves", "a shard to %s", narrate.Name(s.env, s.move.To))
 	}
 	k.Field("map", "version %d", s.known.Version)
 }
@@ -44,6 +45,6 @@ func (c *Coordinator) sketch(k *sketch.Sketch) {
 		return
 	}
 	k.Short("moves", "%v", c.move.Span)
-	k.Short("from", "%s", sketch.Name(c.env, c.move.From))
-	k.Short("to", "%s", sketch.Name(c.env, c.move.To))
+	k.Short("from", "%s", narrate.Name(c.env, c.move.From))
+	k.Short("to", "%s", narrate.Name(c.env, c.move.To))
 }

@@ -5,8 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/protocols/wal"
@@ -124,9 +123,9 @@ func New(options Options) *Node {
 
 // Start implements [sim.Node].
 func (n *Node) Start(env sim.Env) {
-	sketch.Attach(env, n.sketch)
+	narrate.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
-	n.heard = !friend.DiscardsLog(env)
+	n.heard = !narrate.DiscardsLog(env)
 	n.jitter = env.Rand("catch up")
 	n.decrees = make(map[string]*decree)
 	if err := n.recover(); err != nil {

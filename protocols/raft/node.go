@@ -7,8 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
@@ -124,9 +123,9 @@ func New(options Options) *Node {
 // Start implements [sim.Node]. The server recovers its persistent state and
 // starts as a follower.
 func (n *Node) Start(env sim.Env) {
-	sketch.Attach(env, n.sketch)
+	narrate.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
-	n.heard = !friend.DiscardsLog(env)
+	n.heard = !narrate.DiscardsLog(env)
 	n.jitter = env.Rand("election timeout")
 	n.electionTimer = env.NewTimer(n.onElectionTimeout)
 	n.heartbeatTimer = env.NewTimer(n.onHeartbeat)
@@ -180,7 +179,7 @@ func (n *Node) recover() (err error) {
 	}
 	vote := "no vote"
 	if n.votedFor != 0 {
-		vote = "vote for " + sketch.Name(n.env, n.votedFor)
+		vote = "vote for " + narrate.Name(n.env, n.votedFor)
 	}
 	n.env.Log("recovers term %d, %s, log %v", n.currentTerm, vote, n.log)
 	return nil

@@ -3,7 +3,7 @@ package raft
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -22,7 +22,7 @@ func (n *Node) noteVote(what string, candidate sim.NodeID, term uint64, last Pos
 	if !n.heard {
 		return
 	}
-	name, own := sketch.Name(n.env, candidate), n.log.Last()
+	name, own := narrate.Name(n.env, candidate), n.log.Last()
 	switch {
 	case granted && own.Later(last):
 		n.env.Log("gives its %s to %s, whose log (%v) is behind its own (%v)", what, name, last, own)
@@ -35,7 +35,7 @@ func (n *Node) noteVote(what string, candidate sim.NodeID, term uint64, last Pos
 		n.env.Log("refuses its %s to %s, whose log (%v) is behind its own (%v)", what, name, last, own)
 	case what == "vote" && n.votedFor != 0:
 		n.env.Log("refuses its vote to %s: it has voted for %s in term %d",
-			name, sketch.Name(n.env, n.votedFor), n.currentTerm)
+			name, narrate.Name(n.env, n.votedFor), n.currentTerm)
 	}
 }
 

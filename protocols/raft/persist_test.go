@@ -8,9 +8,9 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/dev/protocoltest"
+	"seedbed.example/internal/engine"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/wal"
-	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -66,6 +66,6 @@ func TestServerHaltsOnFailedSync(t *testing.T) {
 	expect(t, "answer", r.say(2, &AppendEntries{Term: 1, Entries: entries(1, 1)}), nil)
 	expect(t, "up", r.Up(1), false)
 	r.Disk(1).SetConditions(protocoltest.LoseUnsynced)
-	r.RunFor(sim.DefaultRestartAfter)
+	r.RunFor(engine.DefaultRestartAfter)
 	expect(t, "log", r.terms(), nil)
 }

@@ -1,6 +1,9 @@
 package raft
 
-import "seedbed.example/internal/base/sketch"
+import (
+	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
+)
 
 // sketch describes the server for the picture of the cluster.
 func (n *Node) sketch(s *sketch.Sketch) {
@@ -17,6 +20,6 @@ func (n *Node) sketch(s *sketch.Sketch) {
 	case n.id:
 		s.Field("leader", "itself")
 	default:
-		s.Short("leader", "%s", sketch.Name(n.env, n.leader))
+		s.Short("leader", "%s", narrate.Name(n.env, n.leader))
 	}
 }

@@ -1,12 +1,12 @@
 package saga
 
-import "seedbed.example/internal/base/friend"
+import "seedbed.example/internal/narrate"
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.
 
 // noteOutcome says what a service does with a command. Change and ok are the results of [Ledger.decide].
 func (s *Participant) noteOutcome(c Command, change string, ok bool) {
-	if friend.DiscardsLog(s.env) {
+	if narrate.DiscardsLog(s.env) {
 		return
 	}
 	amount, stage := quantity(s.name, c.From, c.Amount), s.Ledger.stage(c.Saga)
@@ -62,14 +62,14 @@ func (s *Participant) describeBalance(account string) string {
 }
 
 func (o *orchestrator) noteOrder(order Order) {
-	if !friend.DiscardsLog(o.Process) {
+	if !narrate.DiscardsLog(o.Process) {
 		o.Log("accepts %v from %s, by %s", order, customer(order.Seller), order.Courier)
 	}
 }
 
 // noteProgress says what the orchestrator does next for a saga, and where it keeps that.
 func (o *orchestrator) noteProgress(s *Saga) {
-	if friend.DiscardsLog(o.Process) {
+	if narrate.DiscardsLog(o.Process) {
 		return
 	}
 	keeps := "logs that"
@@ -84,19 +84,19 @@ func (o *orchestrator) noteProgress(s *Saga) {
 }
 
 func (o *orchestrator) noteResumption(s *Saga) {
-	if !friend.DiscardsLog(o.Process) {
+	if !narrate.DiscardsLog(o.Process) {
 		o.Log("resumes order %s from its log, and waits for %s", s.ID, s.service())
 	}
 }
 
 func (o *orchestrator) noteTimeout(s *Saga) {
-	if !friend.DiscardsLog(o.Process) {
+	if !narrate.DiscardsLog(o.Process) {
 		o.Log("gives up order %s: %s has not replied within %v", s.ID, s.service(), o.options.Timeout)
 	}
 }
 
 func (o *orchestrator) noteRepetition(s *Saga) {
-	if !friend.DiscardsLog(o.Process) {
+	if !narrate.DiscardsLog(o.Process) {
 		o.Log("asks %s again to %s", s.service(), s.command().request(s.service()))
 	}
 }

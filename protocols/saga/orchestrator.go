@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/rpc"
@@ -51,8 +51,8 @@ type orchestrator struct {
 
 func start(p *sim.Process, options Options) *orchestrator {
 	o := &orchestrator{Process: p, options: options, sagas: newSagas()}
-	sketch.Attach(p, o.sketch)
-	sketch.CaptionWith(p, caption)
+	narrate.Attach(p, o.sketch)
+	narrate.CaptionWith(p, caption)
 	o.database = outbox.OpenDatabase(p, o.sagas, options.Rules, options.Compacts)
 	if options.Watch != nil {
 		options.Watch(o.sagas)

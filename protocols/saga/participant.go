@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
 )
@@ -31,8 +31,8 @@ func NewParticipant(name string, accounts map[string]int64, rules *Rules, o outb
 
 // Start implements [sim.Node].
 func (s *Participant) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, s.sketch)
+	narrate.CaptionWith(env, caption)
 	s.env = env
 	s.Endpoint = outbox.Open(env, s.Ledger, s.effect, s.options)
 }

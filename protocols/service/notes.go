@@ -1,7 +1,7 @@
 package service
 
 import (
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -10,7 +10,7 @@ import (
 // noteRetry says what a caller does after try number n has failed, if it has tries and time left.
 func noteRetry(env sim.Env, c Call, n int, unlimited, retries bool) {
 	switch {
-	case friend.DiscardsLog(env):
+	case narrate.DiscardsLog(env):
 	case !retries:
 		env.Log("gives up %s: its retry budget is spent", c.Key)
 	case unlimited:
@@ -23,7 +23,7 @@ func noteRetry(env sim.Env, c Call, n int, unlimited, retries bool) {
 // notePauseOver says what an open breaker does with a call after its pause.
 func notePauseOver(env sim.Env, c Call, halfOpens bool) {
 	switch {
-	case friend.DiscardsLog(env):
+	case narrate.DiscardsLog(env):
 	case halfOpens:
 		env.Log("lets the call for %s through its breaker, whose pause is over", c.Key)
 	default:

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -77,7 +77,7 @@ func NewServer(o Options) *Server {
 
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
+	narrate.Attach(env, s.sketch)
 	s.env, s.client, s.random = env, NewClient(env), env.Rand("work")
 	if s.options.Calls != nil {
 		s.calls = s.options.Calls(env, s.client)

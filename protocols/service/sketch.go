@@ -1,8 +1,8 @@
 package service
 
 import (
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // sketch describes the server for the picture of the cluster: its load, and what comes of its work.
@@ -33,7 +33,7 @@ func (s *Server) sketchCaller(k *sketch.Sketch) {
 
 // record counts how a request has ended, for the picture.
 func (s *Server) record(t task, status Status) {
-	if friend.DiscardsLog(s.env) {
+	if narrate.DiscardsLog(s.env) {
 		return
 	}
 	s.last = status

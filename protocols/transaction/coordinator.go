@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -69,8 +69,8 @@ func NewCoordinator(o Options) *Coordinator {
 // Start implements [sim.Node]. The coordinator remembers the transactions that are committed, until all participants
 // know. It has forgotten the others, which are thus aborted: presumed abort.
 func (c *Coordinator) Start(env sim.Env) {
-	sketch.Attach(env, c.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, c.sketch)
+	narrate.CaptionWith(env, caption)
 	c.env, c.retry, c.latest = env, newRetry(env, c.onTimer), make(map[sim.NodeID]*transaction)
 	c.accepted = make(map[ID]*acceptance)
 	c.recover()

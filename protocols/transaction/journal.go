@@ -3,7 +3,7 @@ package transaction
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
@@ -24,7 +24,7 @@ func (j *journal) replay(host sim.Env, redo func(*encoding.Reader) error) {
 		host.Halt(err)
 	}
 	j.log, j.records, j.host = log, len(records), host
-	j.heard = !friend.DiscardsLog(host)
+	j.heard = !narrate.DiscardsLog(host)
 	for i, record := range records {
 		r := encoding.Reader{Data: record}
 		if err = redo(&r); err == nil {

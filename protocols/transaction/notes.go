@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -51,7 +52,7 @@ func (s *Shard) noteGivingUp(b *branch) {
 // noteInquiry notes the first inquiry about a transaction. The others only repeat it.
 func (s *Shard) noteInquiry(b *branch, coordinator sim.NodeID) {
 	if s.heard && b.inquiries == 0 {
-		s.env.Log("keeps %v prepared, and asks %s for the decision", b.ID, sketch.Name(s.env, coordinator))
+		s.env.Log("keeps %v prepared, and asks %s for the decision", b.ID, narrate.Name(s.env, coordinator))
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/batch"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -52,7 +52,7 @@ func NewShard(o Options) *Shard {
 // Start implements [sim.Node]. Transactions that were prepared are prepared again, with their locks. The shard has
 // forgotten the others, and executes them again if it is asked to.
 func (s *Shard) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
+	narrate.Attach(env, s.sketch)
 	s.env, s.retry = env, newRetry(env, s.onTimer)
 	s.recover()
 	s.await()

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim/history"
 )
 
@@ -86,10 +87,10 @@ func (c *Coordinator) sketch(k *sketch.Sketch) {
 		}
 		for _, p := range t.participants {
 			if p.voted {
-				votes = append(votes, sketch.Name(c.env, p.shard))
+				votes = append(votes, narrate.Name(c.env, p.shard))
 			}
 			if p.acked {
-				acks = append(acks, sketch.Name(c.env, p.shard))
+				acks = append(acks, narrate.Name(c.env, p.shard))
 			}
 		}
 	}

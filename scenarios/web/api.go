@@ -15,7 +15,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -34,8 +35,8 @@ import (
 // The server is reliable, as if it were in [scenarios.Setup.Reliable]. Besides faults of the network it gets the fault
 // "api": it answers 503 or 429, is slow, or carries out a request and does not answer. It also answers 500, 502 or 504,
 // with or without having carried out the request.
-func API(w *sim.World, host string, handler http.Handler) sim.NodeID {
-	name, listeners, err := parseHost(host)
+func API(w *sim.World, hostname string, handler http.Handler) sim.NodeID {
+	name, listeners, err := parseHost(hostname)
 	if err != nil {
 		panic("web.API: " + err.Error())
 	}
@@ -46,7 +47,7 @@ func API(w *sim.World, host string, handler http.Handler) sim.NodeID {
 		panic(fmt.Sprintf("web.API: the world has a server called %s already: want another host", name))
 	}
 	certificate, trust := newCertificate(name)
-	a := &api{world: w, handler: handler}
+	a := &api{world: host.Of((*engine.World)(w)), handler: handler}
 	a.id = w.Machine(name, func() {
 		failed := make(chan error)
 		for _, l := range listeners {
@@ -54,7 +55,7 @@ func API(w *sim.World, host string, handler http.Handler) sim.NodeID {
 		}
 		panic(<-failed)
 	})
-	friend.Of(w).SetAPI(int(a.id), a, trust)
+	a.world.SetAPI(int(a.id), a, trust)
 	return a.id
 }
 
@@ -104,7 +105,7 @@ func (l listener) serve(handler http.Handler, certificate tls.Certificate) error
 
 // An api is a handler with its faults.
 type api struct {
-	world    *sim.World
+	world    *host.Host
 	id       sim.NodeID
 	handler  http.Handler
 	failures []*failure
@@ -119,7 +120,7 @@ type failure struct {
 	hit     func()
 }
 
-// Fail implements [friend.API].
+// Fail implements [host.API].
 func (a *api) Fail(how string, handled bool, times int, delay time.Duration, hit func()) (end func()) {
 	f := &failure{how, handled, times, delay, hit}
 	a.failures = append(a.failures, f)
@@ -151,7 +152,7 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	f.hit()
-	world := friend.Of(a.world)
+	world := a.world
 	request, delay := r.Method+" "+r.URL.EscapedPath(), world.LimitDelay(f.delay)
 	status, _ := strconv.Atoi(f.how) // 0 if the failure is no status
 	switch {

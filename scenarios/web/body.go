@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -29,11 +29,11 @@ func bodyForOutside(p *sim.Process, response *http.Response, release func()) (io
 
 // onMachine calls f in a goroutine of the machine of a process.
 func onMachine(p *sim.Process, f func()) {
-	if friend.Of(p).InsideRun() {
+	if insideRun(p) {
 		f()
 		return
 	}
-	friend.Of(p).RunOnce(f)
+	worldOf(p).RunOnce((*engine.Process)(p), f)
 }
 
 // A streamedBody is a body that may never end, so it stays on the machine of a process.

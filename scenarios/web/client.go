@@ -15,7 +15,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -69,7 +71,7 @@ func (t *transport) RoundTrip(request *http.Request) (response *http.Response, e
 	if keepsCookies {
 		sent = t.firstJar.addMissing(request)
 	}
-	if friend.Of(t.process).InsideRun() {
+	if insideRun(t.process) {
 		response, err = t.pool.send(sent, t.timeout)
 	} else {
 		response, err = t.sendFromOutside(sent)
@@ -175,7 +177,7 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 	// The query is left out of the text, since it may have a secret.
 	target := url.URL{Scheme: request.URL.Scheme, Host: request.URL.Host, Path: request.URL.Path}
 	method := cmp.Or(request.Method, http.MethodGet)
-	input := friend.Request{Text: method + " " + target.String()}
+	input := runner.Request{Text: method + " " + target.String()}
 	if method == http.MethodGet || method == http.MethodHead {
 		query := fnv.New64a()
 		query.Write([]byte(request.URL.RawQuery))
@@ -191,16 +193,16 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 		case response.StatusCode >= http.StatusBadRequest:
 			op.fail(&statusError{code: response.StatusCode, text: response.Status})
 		default:
-			friend.Of(friend.Of(t.process).World()).Count("", evidence.Requests, 1)
+			worldOf(t.process).Examined.Count("", evidence.Requests, 1)
 			op.OK(response.Status)
 		}
 	}
 }
 
 func (t *transport) recordsRequests() bool {
-	w := friend.Of(t.process).World()
+	w := worldOf(t.process)
 	client := w.Client(t.process.ID())
-	driver := friend.Of(w).Surroundings().Driver
+	driver := w.Surroundings().Driver
 	if client == 0 || driver != nil && !driver.RecordsRequests() {
 		return false
 	}
@@ -211,3 +213,9 @@ func (t *transport) recordsRequests() bool {
 	}
 	return true
 }
+
+// worldOf returns the world of a process.
+func worldOf(p *sim.Process) *host.Host { return host.Of((*engine.Process)(p).Actor().World()) }
+
+// insideRun reports whether the caller is a goroutine of the process's machine: see [sim.Process.Run].
+func insideRun(p *sim.Process) bool { return (*engine.Process)(p).Actor().InGuest() }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 )
 
 // lasts reports whether the last acknowledged change of a thing has lasted, or need not.
@@ -63,13 +62,13 @@ func (l *workload) excuseFor(r *record) string {
 
 // countLasting counts the evidence of a change that has lasted until some time.
 func (v *verifier) countLasting(r *record, until time.Duration) {
-	w := friend.Of(v.world)
+	w := v.world
 	outlived := v.endingsBetween(r.last().ended, until)
 	if r.deleted {
-		w.CountOne("", evidence.Gone, len(outlived) > 0) // an empty service would pass this, so it is no evidence alone
+		w.Examined.CountOne("", evidence.Gone, len(outlived) > 0) // an empty service would pass this, so it is no evidence alone
 		return
 	}
-	w.CountOne(durability, evidence.Kept, len(outlived) > 0)
+	w.Examined.CountOne(durability, evidence.Kept, len(outlived) > 0)
 	if slices.Contains(outlived, v.Survives) {
 		v.count(durability, evidence.Outlived(v.Survives))
 	}

@@ -5,14 +5,13 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
-	"seedbed.example/sim"
+	"seedbed.example/internal/host"
 )
 
 // An ending is that of a server, as it counts for the promise of the service.
 type ending struct {
-	sim.Ending
+	host.Ending
 	hung   bool // it was killed because it had not used its 30 seconds to shut down
 	gaveUp bool // it has exited with an error, which counts as a kill
 }
@@ -22,7 +21,7 @@ const gracePeriod = 30 * time.Second
 
 // allEndings returns those of all servers.
 func (l *workload) allEndings() (all []ending) {
-	w := friend.Of(l.world)
+	w := l.world
 	for _, id := range w.Servers() {
 		for _, e := range w.Endings(id) {
 			gaveUp := e.How == "exit" && e.Err != nil
@@ -52,14 +51,14 @@ func (l *workload) endingsBetween(from, to time.Duration) (ways []string) {
 
 // noteEndings tells the judge whether the run could have tested the promise.
 func (s *session) noteEndings() {
-	w, c := friend.Of(s.world), friend.Of(s.client)
+	w, c := s.world, s.client
 	if !c.MayDraw(s.Survives) {
 		return
 	}
 	s.count("", evidence.MayEnd)
 	for _, id := range c.Unreliable() {
 		if s.Survives == "stop" && w.Versions(id) == 0 && w.Database(int(id)) == nil {
-			w.Omit("stops of " + w.Name(id) + ", since only servers that World.MachineWith or World.Program has added get SIGTERM")
+			w.Examined.Omit("stops of " + w.Name(id) + ", since only servers that World.MachineWith or World.Program has added get SIGTERM")
 		}
 	}
 }
@@ -99,7 +98,7 @@ func (l *workload) endedBadlySince(t time.Duration) bool {
 // disksAreSabotaged reports whether the crashes of the run are those with which a saboteur replaces disks. The test is
 // meant to notice that.
 func (l *workload) disksAreSabotaged() bool {
-	kind := friend.Of(l.world).Surroundings().Sabotage
+	kind := l.world.Surroundings().Sabotage
 	return kind == sabotage.Wipe || kind == sabotage.OldDisk
 }
 

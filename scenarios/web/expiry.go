@@ -6,8 +6,6 @@ import (
 	"net"
 	"net/http"
 	"slices"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // The search gives some runs minutes of time for which the test has not asked, and a correct service may let things expire.
@@ -22,7 +20,7 @@ func (s *session) excusesLoss(r *record, seen sighting) bool {
 }
 
 func (s *session) excusesAbsence() bool {
-	excused := friend.Of(s.client).ExcusesAbsence()
+	excused := s.client.ExcusesAbsence()
 	s.hasExcusedLoss = s.hasExcusedLoss || excused
 	return excused
 }

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // habits are what the first trial learns about a service, so that its test need not say it.
@@ -76,7 +74,7 @@ func (s *session) checkPromises(first *record) error {
 			"interrupted does not have: want List, or a Read by {name}")
 	}
 	if s.readsByID {
-		friend.Of(s.world).Omit("what creations with an error or without an answer have left behind, " +
+		s.world.Examined.Omit("what creations with an error or without an answer have left behind, " +
 			"since Read or Want needs that answer: use List, or a Read by {name}")
 	}
 	return nil

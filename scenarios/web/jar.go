@@ -13,7 +13,6 @@ import (
 	"sync"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 )
 
@@ -116,8 +115,8 @@ func (j *jar) removeExpired() {
 }
 
 func (j *jar) now() time.Time {
-	w := friend.Of(j.process).World()
-	wall, _ := friend.Of(w).Clock(int(j.process.ID()))
+	w := worldOf(j.process)
+	wall, _ := w.Clock(int(j.process.ID()))
 	return wall
 }
 

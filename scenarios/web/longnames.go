@@ -5,9 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // In a run with [faults.LongValues], names are padded. If the service limits their length, each operation creates
@@ -18,7 +17,7 @@ const paddingLetters = "bcdfghjklnpqrsvwxz"
 
 // learnNameLimit halves the length of names until the service accepts one. No fault has begun yet, so an error is a refusal.
 func (s *session) learnNameLimit() {
-	w := friend.Of(s.world)
+	w := s.world
 	driver := w.Surroundings().Driver
 	if driver == nil {
 		return
@@ -34,18 +33,18 @@ func (s *session) learnNameLimit() {
 		if s.create(t).created {
 			return
 		}
-		w.Omit("the longest names, since the service answers them with an error")
+		w.Examined.Omit("the longest names, since the service answers them with an error")
 	}
 }
 
 // name returns the name of a new thing.
-func (l *workload) name(c *scenarios.Client, prefix string) string {
-	return prose.Pad(prefix+"item", friend.Of(c).ValueLength()>>l.halvings, paddingLetters)
+func (l *workload) name(c *runner.Client, prefix string) string {
+	return prose.Pad(prefix+"item", c.ValueLength()>>l.halvings, paddingLetters)
 }
 
 // thingsPerOperation returns how many things a client now creates at a time.
-func (l *workload) thingsPerOperation(c *scenarios.Client) int {
-	if friend.Of(c).ValueLength() == 0 || l.usual.limitsList {
+func (l *workload) thingsPerOperation(c *runner.Client) int {
+	if c.ValueLength() == 0 || l.usual.limitsList {
 		return 1
 	}
 	const mostDoublings = 3

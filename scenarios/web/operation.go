@@ -6,7 +6,8 @@ import (
 	"net"
 	"net/http"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -15,19 +16,19 @@ import (
 type operation struct {
 	sim.Operation
 	process *sim.Process
-	request friend.Request
+	request runner.Request
 }
 
-func invoke(p *sim.Process, request friend.Request) operation {
+func invoke(p *sim.Process, request runner.Request) operation {
 	request.Text = abbreviate(request.Text)
 	return operation{p.Invoke(request), p, request}
 }
 
 // fail ends the operation with an error, which the trace and a diagnosis of the set-up show.
 func (o operation) fail(err error) {
-	p := friend.Of(o.process)
-	p.End(o.Operation, outcomeOf(err), abbreviate(err.Error()))
-	driver := friend.Of(p.World()).Surroundings().Driver
+	p := o.process
+	engine.Invocation(o.Operation).End(outcomeOf(err), abbreviate(err.Error()))
+	driver := worldOf(p).Surroundings().Driver
 	if driver != nil {
 		driver.NoteError(o.request, err)
 	}

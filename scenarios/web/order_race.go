@@ -2,15 +2,12 @@
 
 package web
 
-import (
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/guest/machine"
-)
+import "seedbed.example/internal/guest/machine"
 
 // order is called before and after a request is recorded. Goroutines of a machine run one at a time, but the race detector
 // knows that only of their system calls, which change the world too.
 func (t *transport) order() {
-	if friend.Of(t.process).InsideRun() {
+	if insideRun(t.process) {
 		machine.Order()
 	}
 }

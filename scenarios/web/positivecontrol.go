@@ -6,22 +6,22 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/engine"
 )
 
 // replay makes the client's steps of the original run, in its positive control. Clients take turns, and repeat no
 // creation, so that a race or a repetition counts as a fault does.
 func (u *user) replay() {
-	w := friend.Of(u.world)
+	w := u.world
 	u.calm = true
 	things := make(map[*record]*record) // by that of the original
 	for turn, s := range u.original.steps {
 		if s.client != u.client.Number {
 			continue
 		}
-		w.Await(u.process, "a pause until it is its turn", func() bool { return u.replayed == turn })
+		(*engine.Process)(u.process).Await("a pause until it is its turn", func() bool { return u.replayed == turn })
 		u.sleepUntil(u.origin + s.at)
 		if s.verb == deleting {
 			u.replayDeletion(s.thing, things[s.thing])
@@ -72,7 +72,7 @@ func (s *session) awaitChecksOfOriginal() {
 
 // disturbed reports whether a control has had faults after all, which the test has made itself. Then it shows nothing.
 func (l *workload) disturbed() bool {
-	return friend.Of(l.world).HadFault() || len(l.endingsBetween(l.origin, l.world.Now())) > 0
+	return l.world.Examined.HadFault() || len(l.endingsBetween(l.origin, l.world.Now())) > 0
 }
 
 // whyBlind shows the requests with which a control has failed, and says what may be wrong with the set-up.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 )
 
 // readAtOnce looks for a thing whose creation has just been acknowledged, if the service promises that. An error is no
@@ -43,7 +42,7 @@ func (u *user) readAtOnce(r *record) {
 // mayHaveLostSession reports whether the service could take the client for a stranger, from whom some hide their things
 // with a 404 or an empty list.
 func (u *user) mayHaveLostSession() bool {
-	return u.Login != nil && (friend.Of(u.world).HadFault() || len(u.Hosts) > 1)
+	return u.Login != nil && (u.world.Examined.HadFault() || len(u.Hosts) > 1)
 }
 
 // provesAbsence reports whether a single look shows that a thing is not there.

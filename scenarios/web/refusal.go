@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 )
 
 // refuses reports whether the answer to a change promises that it has had no effect.
@@ -66,7 +65,7 @@ func (u *user) callInvalid(t Thing) change {
 	accepted := c.err == nil && c.status != 0
 	misdirected := c.status == http.StatusNotFound || c.status == http.StatusMethodNotAllowed
 	if (accepted || misdirected) && !u.refuses(&c) {
-		friend.Of(u.world).Omit(fmt.Sprintf("requests of Service.Invalid that got the status %d, which is no refusal", c.status))
+		u.world.Examined.Omit(fmt.Sprintf("requests of Service.Invalid that got the status %d, which is no refusal", c.status))
 	}
 	return c
 }

@@ -4,9 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // The checks interpret a service of which they know only a few requests. So a run that they fail is reviewed with two more:
@@ -58,7 +57,7 @@ type accusation struct {
 func (s *session) accuse(a accusation, format string, args ...any) bool {
 	if len(s.world.Violations()) == 0 {
 		s.accusation = &a
-		friend.Of(s.client).AskReview(s.review)
+		s.client.AskReview(s.review)
 	}
 	s.world.ViolateAbout(a.about, a.checker, a.kind, "%s", abbreviate(fmt.Sprintf(format, args...)))
 	return false
@@ -73,7 +72,7 @@ type brief struct {
 
 // joinReview reads the brief of the run, if it has one.
 func (l *workload) joinReview() {
-	around := friend.Of(l.world).Surroundings()
+	around := l.world.Surroundings()
 	b, ok := around.Brief.(*brief)
 	// A candidate of the shrinker gets no review, and must tell late from lost by itself.
 	l.thorough = ok || around.Purpose == surroundings.Candidate
@@ -85,15 +84,15 @@ func (l *workload) joinReview() {
 }
 
 // rerun is as in package scenarios.
-type rerun = func(brief any, how friend.Rerun) (*scenarios.Result, error)
+type rerun = func(brief any, how runner.Rerun) (*runner.Result, error)
 
 // review returns the result that counts in place of that of the workload's run.
-func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Result, error) {
+func (l *workload) review(failed *runner.Result, rerun rerun) (*runner.Result, error) {
 	if l.hasRested { // the checks have passed before the rest, so they can see what they look for
 		return l.retry(failed, rerun, behavior{})
 	}
 	b := &brief{original: l}
-	_, err := rerun(b, friend.WithoutFaults)
+	_, err := rerun(b, runner.WithoutFaults)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +103,7 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 			return retryWithFewerThings(rerun)
 		}
 		if control.accusation != nil { // other violations say nothing about what these checks can see
-			friend.Of(failed).SetUnknown(control.whyBlind())
+			failed.SetUnknown(control.whyBlind())
 			return failed, nil
 		}
 		usual = control.taught
@@ -113,9 +112,9 @@ func (l *workload) review(failed *scenarios.Result, rerun rerun) (*scenarios.Res
 }
 
 // retryWithFewerThings makes the run again with no more things than the test has asked for.
-func retryWithFewerThings(rerun rerun) (*scenarios.Result, error) {
+func retryWithFewerThings(rerun rerun) (*runner.Result, error) {
 	b := &brief{usual: behavior{limitsList: true}}
-	result, err := rerun(b, friend.Exactly)
+	result, err := rerun(b, runner.Exactly)
 	if err != nil || b.workload == nil || b.workload.accusation == nil {
 		return result, err
 	}
@@ -123,7 +122,7 @@ func retryWithFewerThings(rerun rerun) (*scenarios.Result, error) {
 }
 
 // retry makes the retrial, if that could end in another way.
-func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) (*scenarios.Result, error) {
+func (l *workload) retry(failed *runner.Result, rerun rerun, usual behavior) (*runner.Result, error) {
 	a := l.accusation
 	doubted := usual.doubts(a)
 	if l.inReview || !doubted && !a.mayBeLate {
@@ -131,9 +130,9 @@ func (l *workload) retry(failed *scenarios.Result, rerun rerun, usual behavior) 
 	}
 	// Nearly each retrial ends as the first run did, and a hasty one can show that.
 	b := &brief{usual: usual}
-	result, err := rerun(b, friend.InHaste)
+	result, err := rerun(b, runner.InHaste)
 	if err == nil && !b.workload.repeats(a) {
-		result, err = rerun(b, friend.Exactly)
+		result, err = rerun(b, runner.Exactly)
 	}
 	if err != nil {
 		return nil, err

@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -69,7 +71,8 @@ type Service struct {
 //
 // The faults begin when the service has created, read and deleted a first thing. They leave out disks that damage data or
 // lie about a sync, which few services survive.
-func (s Service) Setup(w *sim.World) scenarios.Setup {
+func (s Service) Setup(world *sim.World) scenarios.Setup {
+	w := host.Of((*engine.World)(world))
 	if err := s.check(); err != nil {
 		panic("web." + err.Error())
 	}
@@ -77,22 +80,25 @@ func (s Service) Setup(w *sim.World) scenarios.Setup {
 	s.Survives = cmp.Or(s.Survives, "crash")
 	s.Timeout = cmp.Or(s.Timeout, 2*time.Second)
 	s.declareChecks(w)
-	friend.Of(w).KeepGracePeriods()
+	w.KeepGracePeriods()
 
 	l := &workload{Service: s, world: w}
 	l.joinReview()
+	client := func(c *scenarios.Client) { l.client((*runner.Client)(c)) }
 	setup := scenarios.Setup{
 		Ready:    l.ready,
-		Workload: scenarios.Workload{Clients: 2, Operations: 20, Client: l.client},
+		Workload: scenarios.Workload{Clients: 2, Operations: 20, Client: client},
 		Span:     5*time.Second + 5*s.SavesWithin, // or most changes would be too young to count
 		Core:     len(w.Servers()),
 		Without:  s.unpromised(),
 	}
-	friend.Of(&setup).SetReadyMade()
-	friend.Of(&setup).Allow("place")
-	if s.Survives == "kill" {
-		friend.Of(&setup).Allow("kill") // which is otherwise left out together with crashes
+	ready := &runner.ReadyMade{
+		Span: setup.Span, Clients: setup.Workload.Clients, Operations: setup.Workload.Operations, Allowed: []string{"place"},
 	}
+	if s.Survives == "kill" {
+		ready.Allowed = append(ready.Allowed, "kill") // which is otherwise left out together with crashes
+	}
+	w.Attach(ready)
 	return setup
 }
 
@@ -106,21 +112,20 @@ const (
 )
 
 // declareChecks makes the verdict unknown if one of the promises is never examined.
-func (s *Service) declareChecks(world *sim.World) {
-	w := friend.Of(world)
-	w.Count(durability, evidence.Kept, 0)
-	w.Count(durability, evidence.Outlived(s.Survives), 0)
+func (s *Service) declareChecks(w *host.Host) {
+	w.Examined.Count(durability, evidence.Kept, 0)
+	w.Examined.Count(durability, evidence.Outlived(s.Survives), 0)
 	if s.Idempotent {
-		w.Count(idempotence, evidence.Repeated, 0)
+		w.Examined.Count(idempotence, evidence.Repeated, 0)
 	}
 	if len(s.Refusals) > 0 || s.Invalid != nil {
-		w.Count(refusal, evidence.Refused, 0)
+		w.Examined.Count(refusal, evidence.Refused, 0)
 	}
 	if s.Batch != nil {
-		w.Count(atomicity, evidence.Batches, 0)
+		w.Examined.Count(atomicity, evidence.Batches, 0)
 	}
 	if s.ReadAfterWrite {
-		w.Count(readAfterWrite, evidence.ReadAtOnce, 0)
+		w.Examined.Count(readAfterWrite, evidence.ReadAtOnce, 0)
 	}
 }
 

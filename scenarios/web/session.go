@@ -7,8 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -16,7 +15,7 @@ import (
 type session struct {
 	*workload
 	process  *sim.Process
-	client   *scenarios.Client // nil before the service is ready
+	client   *runner.Client // nil before the service is ready
 	http     *http.Client
 	observer *observer
 	recorded bool // its calls are operations of the history
@@ -145,7 +144,7 @@ func (s *session) sleepUntil(end time.Duration) {
 	for s.world.Now() < end {
 		pause := end - s.world.Now()
 		if s.client != nil {
-			pause = min(pause, max(friend.Of(s.client).Patience()/2, time.Millisecond))
+			pause = min(pause, max(s.client.Patience()/2, time.Millisecond))
 		}
 		s.progressed()
 		s.process.Sleep(pause)
@@ -164,7 +163,7 @@ func (s *session) record(what string, call Call, t Thing) reply {
 	if !s.recorded {
 		return s.run(what, call, t)
 	}
-	op := invoke(s.process, friend.Request{Text: what})
+	op := invoke(s.process, runner.Request{Text: what})
 	r := s.run(what, call, t)
 	switch {
 	case r.err != nil:

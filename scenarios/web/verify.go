@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/runner"
 )
 
 // A verifier makes the checks of a [Service] after the faults have ended. Each check is one operation, however often it
@@ -28,7 +28,7 @@ func (s *session) verify() {
 	s.listings = nil
 	s.recorded, s.calm = false, true
 	s.noteEndings()
-	v := &verifier{session: s, view: s.newView(), patience: friend.Of(s.client).Patience()}
+	v := &verifier{session: s, view: s.newView(), patience: s.client.Patience()}
 	v.lastTrials = v.newTrials("last")
 	if !all(v.records, v.lasts) || !all(v.lastTrials, v.serves) {
 		return
@@ -41,7 +41,7 @@ func (s *session) verify() {
 	case !passed:
 	case v.late != nil:
 		v.reportLateness()
-	case friend.Of(s.client).AwaitRest():
+	case s.client.AwaitRest():
 		v.lookAgain()
 	}
 }
@@ -82,7 +82,7 @@ type inquiry func() (seen sighting, wrong bool, err error)
 
 // inquire repeats an inquiry about a thing as one operation, and returns its last result.
 func (v *verifier) inquire(r *record, ask inquiry) (seen sighting, wrong bool, err error) {
-	op := invoke(v.process, friend.Request{Text: "check " + r.Name})
+	op := invoke(v.process, runner.Request{Text: "check " + r.Name})
 	v.persist(r.label(), func() error {
 		seen, wrong, err = ask()
 		switch {
@@ -111,7 +111,7 @@ func (v *verifier) expect(r *record, there bool) (seen sighting, wrong bool, err
 
 // serves reports whether the service takes a new thing again.
 func (v *verifier) serves(t *trial) bool {
-	op := invoke(v.process, friend.Request{Text: strings.TrimSpace("try a new thing " + t.host)})
+	op := invoke(v.process, runner.Request{Text: strings.TrimSpace("try a new thing " + t.host)})
 	err := v.persist("", func() error { return t.advance(v.session) })
 	if err == nil {
 		op.OK("it works")
@@ -147,6 +147,8 @@ func (v *verifier) reportWrong(checker, kind string, r *record, premise string, 
 	return v.accuse(a, "%s, but after the faults and a wait of %v, %s", premise, v.patience+v.waitedLonger, seen.text)
 }
 
-func (l *workload) count(check, what string) { friend.Of(l.world).Count(check, what, 1) }
+func (l *workload) count(check, what string) {
+	l.world.Examined.Count(check, what, 1)
+}
 
 func moment(t time.Duration) time.Duration { return t.Round(time.Microsecond) }

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"time"
-
-	"seedbed.example/internal/base/friend"
 )
 
 // In a review, a check that fails goes on beyond the bound, to tell late from never. Virtual time costs as much as the
@@ -43,7 +41,7 @@ func (v *verifier) persist(about string, attempt func() error) error {
 	deadline := began + v.patience
 	v.firstWrong, v.waitedLonger = began, 0
 	answered := false
-	wait := friend.Of(v.client).BeginWait(deadline)
+	wait := v.client.BeginWait(deadline)
 	for pause := 100 * time.Millisecond; ; pause = min(3*pause, v.patience/2) {
 		last := v.world.Now() >= deadline
 		v.progressed() // the verdict is made here, where the reason is known
@@ -100,7 +98,7 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 	}
 	const stride = 15 * time.Second
 	longest := overtimes[len(overtimes)-1].length
-	wait := friend.Of(v.client).BeginWait(bound)
+	wait := v.client.BeginWait(bound)
 	err := late.symptom
 	for err != nil && affordable() {
 		v.process.Run(v.http.CloseIdleConnections) // whose keep-alive probes would cost more than an idle service does

@@ -7,15 +7,15 @@ import (
 	"io/fs"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
-	"seedbed.example/sim"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 )
 
 // A workload is a [Service] in one run.
 type workload struct {
 	Service
-	world *sim.World
+	world *host.Host
 
 	probe      *session // nil until its first call
 	trials     []*trial // that it has not finished
@@ -58,7 +58,7 @@ type user struct {
 }
 
 // client is the code of each client. The first one also makes the last checks, when the others have finished.
-func (l *workload) client(c *scenarios.Client) {
+func (l *workload) client(c *runner.Client) {
 	l.origin = l.world.Now()
 	u := &user{session: l.newSession(c.Process)}
 	u.client, u.recorded = c, true
@@ -69,13 +69,13 @@ func (l *workload) client(c *scenarios.Client) {
 		c.Each(u.operate)
 	}
 	l.finished++
-	friend.Of(l.world).Notify()
+	l.world.Notify()
 	if c.Number > 1 {
 		return
 	}
-	allFinished := func() bool { return l.finished == friend.Of(c).Clients() }
-	friend.Of(l.world).Await(c.Process, "a pause until the other clients have finished", allFinished)
-	friend.Of(c).AwaitCalm()
+	allFinished := func() bool { return l.finished == c.Clients() }
+	(*engine.Process)(c.Process).Await("a pause until the other clients have finished", allFinished)
+	c.AwaitCalm()
 	u.verify()
 }
 

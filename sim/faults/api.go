@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -67,7 +67,7 @@ func (f API) check(s Shape) error {
 
 func (f API) inject(in *Injector) func() {
 	hit := in.awaitHit()
-	api := friend.Of(in.world).API(int(f.Node))
+	api := host.Of(in.world).API(int(f.Node))
 	if api == nil {
 		return func() {}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -51,23 +51,23 @@ func (f Blackhole) String() string {
 	return "silence the connection " + Reset(f).message() + ", for good"
 }
 
-func (f NewAddress) prepare(in *Injector) { friend.Of(in.world).UseNameServer(int(f.Node)) }
-func (f NXDomain) prepare(in *Injector)   { friend.Of(in.world).UseNameServer(int(f.Node)) }
+func (f NewAddress) prepare(in *Injector) { host.Of(in.world).UseNameServer(int(f.Node)) }
+func (f NXDomain) prepare(in *Injector)   { host.Of(in.world).UseNameServer(int(f.Node)) }
 
 func (f NewAddress) inject(in *Injector) func() {
-	former := friend.Silent
+	former := host.Silent
 	if f.Unreachable {
-		former = friend.Unreachable
+		former = host.Unreachable
 	}
-	return friend.Of(in.world).RenewAddress(int(f.Node), former, in.awaitHit())
+	return host.Of(in.world).RenewAddress(int(f.Node), former, in.awaitHit())
 }
 
 func (f NXDomain) inject(in *Injector) func() {
-	return friend.Of(in.world).RemoveNameWhileDown(int(f.Node), in.awaitHit())
+	return host.Of(in.world).RemoveNameWhileDown(int(f.Node), in.awaitHit())
 }
 
 func (f Blackhole) inject(in *Injector) func() {
-	return friend.Of(in.world).Blackhole(Reset(f).selects(), in.awaitHit())
+	return host.Of(in.world).Blackhole(Reset(f).selects(), in.awaitHit())
 }
 
 // cloudGenerators are used only by the profile "cloud", or if [Shape.With] has their kinds.

@@ -3,8 +3,8 @@ package faults
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -59,28 +59,28 @@ func (f Reset) message() string {
 	}
 }
 
-func (f Reset) selects() friend.Message {
-	return friend.Message{Node: int(f.Node), Sends: f.When == "sends", Clients: f.Clients, Times: f.Times}
+func (f Reset) selects() host.Message {
+	return host.Message{Node: int(f.Node), Sends: f.When == "sends", Clients: f.Clients, Times: f.Times}
 }
 
 func (f Reset) inject(in *Injector) func() {
-	return friend.Of(in.world).Reset(f.selects(), in.awaitHit())
+	return host.Of(in.world).Reset(f.selects(), in.awaitHit())
 }
 
 func (f Stall) inject(in *Injector) func() {
-	return friend.Of(in.world).Stall(Reset(f).selects(), in.awaitHit())
+	return host.Of(in.world).Stall(Reset(f).selects(), in.awaitHit())
 }
 
 func (f Lookup) prepare(in *Injector) {
 	for _, node := range f.Nodes {
-		friend.Of(in.world).UseNameServer(int(node))
+		host.Of(in.world).UseNameServer(int(node))
 	}
 }
 
 func (f Lookup) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return friend.Of(in.world).FailLookups(int(node), f.Silent, hit)
+		return host.Of(in.world).FailLookups(int(node), f.Silent, hit)
 	})
 }
 

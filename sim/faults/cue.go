@@ -3,7 +3,6 @@ package faults
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim"
 )
@@ -33,13 +32,13 @@ func (f Cue) prepare(in *Injector) {
 
 func (f Cue) inject(in *Injector) func() {
 	for _, client := range in.clientNamed(f.Client) {
-		friend.Of(in.world).Cue(client, f.Operation)
+		in.world.Cue(client, f.Operation)
 	}
 	return func() {}
 }
 
 // IsCuedRead reports whether a [Cue] has replaced an operation of a client, counted from 1.
-func (in friendInjector) IsCuedRead(client sim.NodeID, operation int) bool {
+func (in *Injector) IsCuedRead(client sim.NodeID, operation int) bool {
 	for _, cue := range in.cuedReads {
 		if cue.Operation == operation && cue.Client == in.world.Name(client) {
 			return true

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -68,32 +68,32 @@ func (s Shape) checkDatabase(node sim.NodeID) error {
 }
 
 // atDatabase injects a fault. It has no effect on a node that is no database.
-func atDatabase(in *Injector, node sim.NodeID, inject func(d friend.Database, hit func()) func()) func() {
+func atDatabase(in *Injector, node sim.NodeID, inject func(d host.Database, hit func()) func()) func() {
 	hit := in.awaitHit()
-	if d := friend.Of(in.world).Database(int(node)); d != nil {
+	if d := host.Of(in.world).Database(int(node)); d != nil {
 		return inject(d, hit)
 	}
 	return func() {}
 }
 
 func (f DBCommit) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d friend.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
 		return d.LoseCommit(f.When == "after", f.Times, hit)
 	})
 }
 
 func (f DBSlow) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d friend.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
 		return d.Slow(uint32(f.Rate), time.Duration(f.By), hit)
 	})
 }
 
 func (f DBFull) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d friend.Database, hit func()) func() { return d.LimitSessions(f.Left, hit) })
+	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() { return d.LimitSessions(f.Left, hit) })
 }
 
 func (f DBRestart) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d friend.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
 		hit()
 		return d.ShutDown()
 	})

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -57,7 +58,7 @@ func (f Upgrade) describe(verb string) string {
 
 func (f Stop) inject(in *Injector) func() {
 	return in.hold("stop", f.Node,
-		func() { in.world.Stop(f.Node, time.Duration(f.Grace)) },
+		func() { host.Of(in.world).Stop(f.Node, time.Duration(f.Grace)) },
 		func() { in.restart(f.Node) })
 }
 
@@ -70,7 +71,7 @@ func (f Upgrade) inject(in *Injector) func() {
 			if ended {
 				return
 			}
-			w.SetVersion(turn.Fault.(Stop).Node, f.Version)
+			host.Of(w).SetVersion(turn.Fault.(Stop).Node, f.Version)
 			a := &activeFault{heal: turn.Fault.inject(in)}
 			in.active = append(in.active, a)
 			w.At(turn.At+turn.For, func() { in.end(a) })

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -142,7 +141,7 @@ func (f DiskFull) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.Full = true })
 }
 func (f DiskLimit) inject(in *Injector) func() {
-	used := friend.Of(in.world).DiskOf(f.Node).Used()
+	used := in.world.Disk(f.Node).Used()
 	return in.changeDisk(f.Node, func(c *storage.Conditions) {
 		limit, to := &c.Capacity, max(used.Blocks*simdisk.BlockSize+f.Free, 1) // 0 would be no limit
 		if f.Unit == "inodes" {

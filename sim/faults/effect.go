@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/envelope"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -38,7 +38,7 @@ func (in *Injector) hit(entry int, now time.Duration) {
 		return
 	}
 	if aimed, ok := in.plan[entry].Fault.(interface{ moment() string }); ok { // which a React is not
-		friend.Of(in.world).NoteHit(event, now, in.named(aimed.moment()))
+		record.Of(in.world).NoteHit(event, now, in.named(aimed.moment()))
 	}
 }
 
@@ -64,7 +64,7 @@ func (in *Injector) NotInjected() Plan {
 }
 
 // Occurred returns the kind of each fault that has had an effect. One that is aimed or that reacts counts as what it does.
-func (in friendInjector) Occurred() (kinds []string) {
+func (in *Injector) Occurred() (kinds []string) {
 	add := func(fault Fault) {
 		switch f := fault.(type) {
 		case Place:
@@ -91,7 +91,7 @@ func (in friendInjector) Occurred() (kinds []string) {
 
 // StruckAt reports whether a fault has had an effect that was aimed at a message of one of some types, or at one of some
 // points.
-func (in friendInjector) StruckAt(kinds, points []string) bool {
+func (in *Injector) StruckAt(kinds, points []string) bool {
 	for i, e := range in.given {
 		if aimsAt(e.Fault, kinds, points) && in.matched(e.Fault, &in.effects[i]) {
 			return true
@@ -140,7 +140,7 @@ func (in *Injector) matched(f Fault, e *effect) bool {
 	}
 	if len(e.disks) > 0 {
 		return slices.ContainsFunc(e.disks, func(node sim.NodeID) bool {
-			return !friend.Of(in.world).DiskOf(node).Idle()
+			return !in.world.Disk(node).Idle()
 		})
 	}
 	selected, selects := in.selected(f)
@@ -194,7 +194,7 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 	if len(kinds) == 0 {
 		return in.world.Counts().Messages, true
 	}
-	sent := friend.Of(in.world).Net().SentByName(from...)
+	sent := in.world.Network().SentByName(from...)
 	for _, kind := range kinds {
 		messages += sent[kind]
 	}
@@ -203,7 +203,7 @@ func (in *Injector) selected(f Fault) (messages uint64, selects bool) {
 
 // Struck returns, for each entry of the plan, when it met the event that it has waited for, or else 0. The
 // times count from the origin, as those of the plan do.
-func (in friendInjector) Struck() []time.Duration {
+func (in *Injector) Struck() []time.Duration {
 	times := make([]time.Duration, len(in.effects))
 	for i := range in.effects {
 		times[i] = max(in.effects[i].struck-in.origin, 0)

@@ -85,7 +85,7 @@ func (d *draw) zonesOfGroups() (zones [][]sim.NodeID) {
 }
 
 // UseGroups gives the faults that react a function which returns the groups of the moment.
-func (in friendInjector) UseGroups(groups func() [][]sim.NodeID) { in.groups = groups }
+func (in *Injector) UseGroups(groups func() [][]sim.NodeID) { in.groups = groups }
 
 // Risk returns how likely a node is to fail after the faults have ended; 0 is not at all.
-func (in friendInjector) Risk(node sim.NodeID) int { return in.risk(node) }
+func (in *Injector) Risk(node sim.NodeID) int { return in.risk(node) }

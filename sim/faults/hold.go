@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 )
 
@@ -31,8 +32,8 @@ func (f Hold) check(s Shape) error { return Clog{From: f.From, To: f.To}.check(s
 func (f Hold) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	release := in.ends + time.Duration(f.Late)
-	return friend.Of(in.world).AtMessages(func(p *friend.Pass) {
-		onLink := p.Operation == "message" && p.Node == int(f.From) && p.Peer == int(f.To)
+	return watch.AtMessages(in.world, func(p *engine.Operation) {
+		onLink := p.Op == "message" && p.Node == int(f.From) && p.Peer == int(f.To)
 		if onLink && p.Fate == (simnet.Fate{}) && p.Now < release {
 			p.Fate.Late = release - p.Now
 			hit()

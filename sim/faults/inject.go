@@ -4,9 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -15,9 +17,7 @@ import (
 
 // An Injector injects the faults of a plan into a world, and ends them.
 type Injector struct {
-	door //lint:ignore U1000 only friend.Of uses it
-
-	world   *sim.World
+	world   *engine.World
 	nodes   []sim.NodeID
 	given   Plan
 	origin  time.Duration // of the times of given
@@ -34,8 +34,8 @@ type Injector struct {
 	operator operator // nil if there is none
 	reactor  *reactor // nil until a [React] has begun
 
-	groups    func() [][]sim.NodeID // see [friendInjector.UseGroups]; may be nil
-	inOrder   bool                  // see [friendInjector.KeepOrder]
+	groups    func() [][]sim.NodeID // see [Injector.UseGroups]; may be nil
+	inOrder   bool                  // see [Injector.KeepOrder]
 	cuedReads []Cue
 
 	// Faults may overlap, so their combined effect is kept here.
@@ -63,8 +63,8 @@ type diskCondition struct {
 // has passed begin immediately. Nothing carries out an [Action]: only a scenario has an operator.
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := new(Injector)
-	friend.Of(in).Inject(w, nodes, plan, nil)
-	if driver, ok := friend.Of(w).Surroundings().Driver.(injectionWatcher); ok {
+	in.Inject((*engine.World)(w), nodes, plan, nil)
+	if driver, ok := host.Of((*engine.World)(w)).Surroundings().Driver.(injectionWatcher); ok {
 		driver.Injected(in, plan)
 	}
 	return in
@@ -74,14 +74,14 @@ func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 type injectionWatcher interface{ Injected(*Injector, Plan) }
 
 // Inject is like the function of that name, for a new injector. The operator may be nil.
-func (in friendInjector) Inject(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
+func (in *Injector) Inject(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
 	in.init(w, nodes, plan, o)
 	for i := range plan {
 		in.schedule(i)
 	}
 }
 
-func (in *Injector) init(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
+func (in *Injector) init(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
 	*in = Injector{
 		world: w, nodes: nodes, operator: o,
 		given: plan, plan: plan.withPlainOutages(),
@@ -177,7 +177,7 @@ func (in *Injector) end(a *activeFault) bool {
 func (in *Injector) Late() int { return in.late }
 
 // Heal is the name of the trace event that [Injector.Heal] records.
-const Heal = friend.Heal
+const Heal = engine.Heal
 
 // note records that a fault begins. It returns the event, if the run has a trace, and a function that records its end.
 func (in *Injector) note(kind string, e Entry) (event uint64, ended func()) {
@@ -185,7 +185,7 @@ func (in *Injector) note(kind string, e Entry) (event uint64, ended func()) {
 		return 0, in.world.NoteFault(kind, "")
 	}
 	ended = in.world.NoteFault(kind, in.named(e.Fault.String()))
-	return friend.Of(in.world).NoteInjection(e), ended
+	return record.Of(in.world).NoteInjection(e), ended
 }
 
 // named puts the names of the nodes into the text of a fault.
@@ -232,7 +232,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	in.active = []*activeFault{{heal: in.cut(lasting)}}
 	for _, node := range down {
-		in.world.Stop(node, 0) // the end of its fault has restarted it
+		host.Of(in.world).Stop(node, 0) // the end of its fault has restarted it
 	}
 	for _, node := range paused {
 		in.world.Pause(node)
@@ -249,25 +249,18 @@ func (in *Injector) Heal(core []sim.NodeID) {
 }
 
 // HasLastingFaults reports whether [Injector.Heal] has left a node down, paused or cut off.
-func (in friendInjector) HasLastingFaults() bool { return in.lasting }
+func (in *Injector) HasLastingFaults() bool { return in.lasting }
 
 // Core draws the nodes that must make progress after the faults, at least size
 // of them. Nodes whose disk may have lost synced data, which may never start
 // again, and nodes that have halted, which may halt again, are included only if
 // there are not enough others.
 func (in *Injector) Core(source choice.Source, size int) []sim.NodeID {
-	return friend.Of(in).CoreAmong(source, in.nodes, size)
+	return in.CoreAmong(source, in.nodes, size)
 }
 
-// A friendInjector has the methods of an [Injector] that only package scenarios calls: see [friend.Of].
-type friendInjector struct{ *Injector }
-
-type door = friend.Door[friendInjector]
-
-func (friendInjector) For(in *Injector) friendInjector { return friendInjector{in} }
-
 // CoreAmong is like [Injector.Core], but draws only from some nodes.
-func (in friendInjector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
+func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
 	core := slices.Clone(nodes)
 	sorted.StableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {

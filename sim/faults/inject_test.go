@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/engine"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -627,7 +628,7 @@ func TestHealRemovesTheLimitOfDelays(t *testing.T) {
 		}
 	})
 	nodes := []sim.NodeID{server}
-	w.EndDelays(time.Second)
+	(*engine.World)(w).EndDelays(time.Second)
 	faults.Inject(w, nodes, nil).Heal(nodes)
 	w.Network().Impose(network.Condition{HoldUntil: time.Minute})
 	w.Go("client", func(p *sim.Process) { p.Send(server, "hello") })

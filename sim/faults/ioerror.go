@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -76,7 +75,7 @@ func (in *Injector) failCalls(node sim.NodeID, once bool, classes []string, appl
 			}
 		}
 	}
-	friend.Of(in.world).DiskOf(node).OnFailure(func(class string) {
+	in.world.Disk(node).OnFailure(func(class string) {
 		for _, c := range slices.Clone(in.disks[node]) {
 			if c.failed != nil {
 				c.failed(class)

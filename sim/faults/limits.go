@@ -228,7 +228,7 @@ func (e Entry) clockError(span time.Duration) (node sim.NodeID, drift int, offse
 }
 
 // UndoneOffset returns the largest error of a wall clock that the end of the faults has corrected, or may have.
-func (in friendInjector) UndoneOffset() (largest time.Duration) {
+func (in *Injector) UndoneOffset() (largest time.Duration) {
 	undone := slices.DeleteFunc(slices.Clone(in.plan), func(e Entry) bool {
 		kind := KindOf(e.Fault)
 		return kind != "clockjump" && kind != "clockoffset"

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -81,7 +81,7 @@ func (c *census) together(servers []sim.NodeID, group uint) bool {
 		}
 		for j, b := range servers {
 			if group>>j&1 == 1 && a != b {
-				if ok, _ := friend.Of(c.world).Net().Arrives(int(a), int(b), 0); !ok {
+				if ok, _ := (*engine.World)(c.world).Network().Arrives(int(a), int(b), 0); !ok {
 					return false
 				}
 			}

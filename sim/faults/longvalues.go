@@ -18,4 +18,4 @@ func (f LongValues) inject(in *Injector) func() {
 }
 
 // ValueLength returns the length to which clients pad what they write now. The lengths of several entries are added.
-func (in friendInjector) ValueLength() int { return int(in.sums["longvalues"]) }
+func (in *Injector) ValueLength() int { return int(in.sums["longvalues"]) }

@@ -3,6 +3,7 @@ package faults
 import (
 	"time"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -10,12 +11,12 @@ import (
 // the same however long the start takes, also after a change of the service.
 
 // Prepare is the part of [Inject] that must precede the boot of the nodes. It is for a new injector.
-func (in friendInjector) Prepare(w *sim.World, nodes []sim.NodeID, plan Plan, o operator) {
+func (in *Injector) Prepare(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
 	in.init(w, nodes, plan, o)
 }
 
 // Begin is the rest of [Inject], with now as the origin.
-func (in friendInjector) Begin() {
+func (in *Injector) Begin() {
 	in.origin = in.world.Now()
 	in.plan = make(Plan, len(in.given))
 	for i, e := range in.given {
@@ -27,10 +28,10 @@ func (in friendInjector) Begin() {
 }
 
 // Origin returns the time of the world at which those of the plan begin.
-func (in friendInjector) Origin() time.Duration { return in.origin }
+func (in *Injector) Origin() time.Duration { return in.origin }
 
 // Timed returns an entry as it happens in the world.
-func (in friendInjector) Timed(e Entry) Entry {
+func (in *Injector) Timed(e Entry) Entry {
 	e.At += in.origin
 	// The node has booted before the origin. With a wrong clock from then on, a correct service might never get ready.
 	offset, atBoot := e.Fault.(ClockOffset)

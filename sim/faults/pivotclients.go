@@ -3,7 +3,7 @@ package faults
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
@@ -15,7 +15,7 @@ import (
 // in a deposed leader would block its reads, and so hide that they are stale.
 
 // observeRequest is called for each message of a client to a server.
-func (s *pivoting) observeRequest(src *source, p *friend.Pass) {
+func (s *pivoting) observeRequest(src *source, p *engine.Operation) {
 	client := sim.NodeID(p.Peer)
 	for len(s.askedBy) <= p.Peer {
 		s.askedBy = append(s.askedBy, 0)
@@ -55,7 +55,7 @@ func (s *pivoting) cueSomeClients(at time.Duration) {
 
 // callWitnesses is called when a server completes an operation. It wakes the idle clients that have last turned to another
 // member, since they will go there again. The first one reads what has just been changed.
-func (s *pivoting) callWitnesses(server sim.NodeID, p *friend.Pass) {
+func (s *pivoting) callWitnesses(server sim.NodeID, p *engine.Operation) {
 	at, read := p.Now+roundTrips/2, true
 	for number, asked := range s.askedBy {
 		client := sim.NodeID(number)
@@ -77,7 +77,7 @@ func (s *pivoting) callWitnesses(server sim.NodeID, p *friend.Pass) {
 // cue wakes a client of the workload. It reports false if that is busy, or is being woken already.
 func (s *pivoting) cue(client sim.NodeID, at time.Duration, read bool) bool {
 	w := s.in.world
-	operation := friend.Of(w).AwaitedOperation(client)
+	operation := w.AwaitedOperation(client)
 	for len(s.cued) <= int(client) {
 		s.cued = append(s.cued, 0)
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -31,7 +31,7 @@ type batch struct {
 }
 
 type heldFlight struct {
-	friend.Flight
+	engine.Flight
 	sent time.Duration
 }
 
@@ -39,7 +39,7 @@ type heldFlight struct {
 func (s *pivoting) cutsLinks() bool { return s.in.inOrder }
 
 // keepBack holds a message from or to an outsider.
-func (s *pivoting) keepBack(src *source, p *friend.Pass) {
+func (s *pivoting) keepBack(src *source, p *engine.Operation) {
 	if s.cutsLinks() {
 		if s.in.world.Now() <= s.lastStrike { // the partition has not begun yet
 			(&occasion{rule: s.rule, source: src}).drop(p)
@@ -71,7 +71,7 @@ func (s *pivoting) keepBack(src *source, p *friend.Pass) {
 }
 
 // holdRequest holds a message of a client. That is no server, so the strike is aimed at the single message.
-func (s *pivoting) holdRequest(src *source, p *friend.Pass) {
+func (s *pivoting) holdRequest(src *source, p *engine.Operation) {
 	o := &occasion{rule: s.rule, source: src}
 	if s.cutsLinks() {
 		o.drop(p)
@@ -84,10 +84,10 @@ func (s *pivoting) holdRequest(src *source, p *friend.Pass) {
 }
 
 // noteFlight adds the message that is being announced to a batch.
-func (s *pivoting) noteFlight(b *batch, p *friend.Pass) {
+func (s *pivoting) noteFlight(b *batch, p *engine.Operation) {
 	sent := p.Now
 	p.Done = append(p.Done, func(time.Duration) {
-		flight := friend.Of(s.in.world).LastFlight()
+		flight := s.in.world.LastFlight()
 		if flight.Undelayed > 0 {
 			b.messages = append(b.messages, heldFlight{flight, sent})
 		}
@@ -106,7 +106,7 @@ func (s *pivoting) logRelease(b *batch) {
 
 // release lets some batches arrive from a time on, and reports whether there were any.
 func (s *pivoting) release(at time.Duration, wanted func(*batch) bool) (some bool) {
-	w := friend.Of(s.in.world)
+	w := s.in.world
 	s.links.held = slices.DeleteFunc(s.links.held, func(b *batch) bool {
 		if len(b.messages) == 0 || !wanted(b) {
 			return false
@@ -175,7 +175,7 @@ func (s *pivoting) greetWinner(winner sim.NodeID, now time.Duration) {
 }
 
 // releaseOld lets a server or the receiver of its message get one batch, mostly a recent one.
-func (s *pivoting) releaseOld(server sim.NodeID, p *friend.Pass) {
+func (s *pivoting) releaseOld(server sim.NodeID, p *engine.Operation) {
 	at, peer := p.Now, sim.NodeID(p.Peer)
 	if !s.isClient(peer) && !s.outside[peer] && s.chance(50) {
 		server = peer
@@ -197,4 +197,4 @@ func (s *pivoting) releaseOld(server sim.NodeID, p *friend.Pass) {
 }
 
 // KeepOrder tells the faults that react that no message can overtake another, or be late by much.
-func (in friendInjector) KeepOrder() { in.inOrder = true }
+func (in *Injector) KeepOrder() { in.inOrder = true }

@@ -7,10 +7,12 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -182,9 +184,9 @@ func (f Place) instruction() string {
 func (f Place) prepare(in *Injector) {
 	switch {
 	case !f.Strike:
-		friend.Of(in.world).AtPasses(func(*friend.Pass) {})()
+		watch.AtOperations(in.world, func(*engine.Operation) {})()
 	case !f.named():
-		friend.Of(in.world).WatchDisks()
+		in.world.WatchDisks()
 	}
 }
 
@@ -195,8 +197,8 @@ func (f Place) named() bool {
 
 func (f Place) inject(in *Injector) (cancel func()) {
 	entry, left := in.current, f.Times
-	cancel = friend.Of(in.world).AtMessages(func(p *friend.Pass) {
-		wanted := p.Operation == f.Operation || p.Answers && f.Operation == "answer"
+	cancel = watch.AtMessages(in.world, func(p *engine.Operation) {
+		wanted := p.Op == f.Operation || p.Answers && f.Operation == "answer"
 		goesElsewhere := f.To != 0 && p.OtherEnd != int(f.To)
 		if p.Node != int(f.Node) || !wanted || goesElsewhere {
 			return
@@ -216,7 +218,7 @@ func (f Place) inject(in *Injector) (cancel func()) {
 }
 
 // meet injects the fault at its operation.
-func (f Place) meet(in *Injector, entry int, p *friend.Pass) {
+func (f Place) meet(in *Injector, entry int, p *engine.Operation) {
 	switch {
 	case f.By > 0:
 		f.setFate(in, entry, p)
@@ -232,7 +234,7 @@ func (f Place) meet(in *Injector, entry int, p *friend.Pass) {
 }
 
 // setFate injects a fault of one message, which needs no condition of the network.
-func (f Place) setFate(in *Injector, entry int, p *friend.Pass) {
+func (f Place) setFate(in *Injector, entry int, p *engine.Operation) {
 	switch f.Then {
 	case "loss":
 		p.Fate.Lost = true
@@ -253,14 +255,14 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	a := new(activeFault)
 	switch fault := f.aim().fault(f); fault.(type) {
 	case Crash:
-		friend.Of(in.world).RedrawCrashes(int(f.Node), f.Outcome)
+		in.world.RedrawCrashes(int(f.Node), f.Outcome)
 		a.heal = in.hold("crash", f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
 	case Kill:
 		a.heal = in.kill(f.Node, now)
 	case Stop: // a signal arrives between two handlers
 		stop := func() {
 			if !in.healed {
-				in.world.Stop(f.Node, time.Duration(fullGrace))
+				host.Of(in.world).Stop(f.Node, time.Duration(fullGrace))
 			}
 		}
 		a.heal = in.hold("stop", f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })

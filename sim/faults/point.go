@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 )
 
@@ -46,12 +47,12 @@ func (f Point) moment() string {
 }
 
 func (f Point) inject(in *Injector) func() {
-	wait, name := in.world.AtSend, f.Sends
+	wait, name := watch.AtSend, f.Sends
 	if f.Passes != "" {
-		wait, name = in.world.AtPoint, f.Passes
+		wait, name = watch.AtPoint, f.Passes
 	}
 	entry := in.current
-	return wait(f.Node, f.Times, name, func(now time.Duration) {
+	return wait(in.world, f.Node, f.Times, name, func(now time.Duration) {
 		in.hit(entry, now)
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
 			switch f.Then {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -23,14 +23,14 @@ func (f Preempt) String() string {
 
 func (f Preempt) prepare(in *Injector) {
 	for _, node := range f.Nodes {
-		friend.Of(in.world).CountSites(int(node))
+		host.Of(in.world).CountSites(int(node))
 	}
 }
 
 func (f Preempt) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return friend.Of(in.world).Preempt(int(node), time.Duration(f.By), in.ends, hit)
+		return host.Of(in.world).Preempt(int(node), time.Duration(f.By), in.ends, hit)
 	})
 }
 

@@ -6,7 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -123,7 +124,7 @@ func (f React) injects(kind string) bool {
 
 func (f React) prepare(in *Injector) {
 	if f.Disks {
-		friend.Of(in.world).WatchDisks()
+		in.world.WatchDisks()
 	}
 }
 
@@ -151,7 +152,7 @@ type rule struct {
 	timeout time.Duration // to which they are scaled
 
 	// A reaction whose strikes go on after their occasions sets follow, which is then called for all passes.
-	follow func(s *source, p *friend.Pass)
+	follow func(s *source, p *engine.Operation)
 
 	// What those reactions remember.
 	sleeper sleeper
@@ -202,7 +203,7 @@ func (r *rule) takeAlternatives() (heal func()) {
 	in := r.in
 	own := in.plan[r.entry]
 	var heals []func()
-	friend.Of(in.world).AtAlternatives(func(name string) {
+	cancel := watch.AtOffers(in.world, func(name string) {
 		if name == "" || !r.aimsAt(name) {
 			return
 		}
@@ -212,7 +213,7 @@ func (r *rule) takeAlternatives() (heal func()) {
 		r.strikes = append(r.strikes, strike{Entry: Entry{own.At, own.For, fault}})
 	})
 	return func() {
-		friend.Of(in.world).AtAlternatives(nil)
+		cancel()
 		for _, heal := range heals {
 			heal()
 		}

@@ -3,7 +3,7 @@ package faults
 import (
 	"slices"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
@@ -28,7 +28,7 @@ func (o *occasion) minority(node sim.NodeID) (few, rest []sim.NodeID) {
 	return few, rest
 }
 
-func (o *occasion) partition(p *friend.Pass) {
+func (o *occasion) partition(p *engine.Operation) {
 	few, rest := o.minority(o.source.Node)
 	if len(rest) > 0 {
 		o.replaceCut(Entry{o.begins(p), o.length(), o.partitionInto(few, rest)})
@@ -51,7 +51,7 @@ func (o *occasion) partitionInto(few, rest []sim.NodeID) Partition {
 }
 
 // repartition cuts off any minority, so that each step of an election may have another quorum.
-func (o *occasion) repartition(p *friend.Pass) {
+func (o *occasion) repartition(p *engine.Operation) {
 	all := o.in.nodes
 	few, rest := o.minority(all[o.dice.roll(len(all))])
 	if len(rest) > 0 {
@@ -59,7 +59,7 @@ func (o *occasion) repartition(p *friend.Pass) {
 	}
 }
 
-func (o *occasion) oneWay(p *friend.Pass) {
+func (o *occasion) oneWay(p *engine.Operation) {
 	from, to := o.minority(o.source.Node)
 	if len(to) == 0 {
 		return
@@ -70,7 +70,7 @@ func (o *occasion) oneWay(p *friend.Pass) {
 	o.replaceCut(Entry{o.begins(p), o.length(), OneWay{from, to}})
 }
 
-func (o *occasion) bridge(p *friend.Pass) {
+func (o *occasion) bridge(p *engine.Operation) {
 	if o.zones != nil {
 		o.bridgeZones(p)
 		return
@@ -86,7 +86,7 @@ func (o *occasion) bridge(p *friend.Pass) {
 }
 
 // bridgeZones cuts two zones off from each other. A server of another one reaches both, and completes the quorum of each.
-func (o *occasion) bridgeZones(p *friend.Pass) {
+func (o *occasion) bridgeZones(p *engine.Operation) {
 	left := o.zones[0]
 	rest := without(o.in.nodes, left)
 	if len(rest) < 2 {
@@ -100,7 +100,7 @@ func (o *occasion) bridgeZones(p *friend.Pass) {
 }
 
 // sever cuts the link of a message, beginning with that message. Unlike the other cuts, several can last at once.
-func (o *occasion) sever(p *friend.Pass) {
+func (o *occasion) sever(p *engine.Operation) {
 	from, to := o.source.Node, sim.NodeID(p.Peer)
 	if !has(o.Nodes, to) || o.together(from, to) || p.Fate != (simnet.Fate{}) {
 		return
@@ -111,7 +111,7 @@ func (o *occasion) sever(p *friend.Pass) {
 
 // silence drops a broadcast, and lets nobody hear its sender for a while. If that has just got a quorum, it alone knows
 // that. Unlike with a oneway cut, the silences of successive leaders overlap.
-func (o *occasion) silence(p *friend.Pass) {
+func (o *occasion) silence(p *engine.Operation) {
 	if p.Fate == (simnet.Fate{}) && has(o.Nodes, sim.NodeID(p.Peer)) {
 		o.drop(p)
 	}
@@ -123,7 +123,7 @@ func (o *occasion) silence(p *friend.Pass) {
 }
 
 // clog holds up a message, and all that follow it on its link.
-func (o *occasion) clog(p *friend.Pass) {
+func (o *occasion) clog(p *engine.Operation) {
 	from, to := o.source.Node, sim.NodeID(p.Peer)
 	if !has(o.Nodes, to) || p.Fate != (simnet.Fate{}) {
 		return

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -33,26 +33,28 @@ type harmedLog struct {
 }
 
 // tear crashes the node just after a write to several sectors. Only such a write can be torn.
-func (o *occasion) tear(p *friend.Pass) {
+func (o *occasion) tear(p *engine.Operation) {
 	if p.Tearable {
 		o.harm(p, Place{Then: "crash", After: true, Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
 	}
 }
 
 // cutShort leaves a disk no room for the part of a write that needs a new block.
-func (o *occasion) cutShort(p *friend.Pass) {
+func (o *occasion) cutShort(p *engine.Operation) {
 	if p.CrossesBlock {
 		o.harm(p, Place{Then: "disklimit", Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
 	}
 }
 
-func (o *occasion) failWrite(p *friend.Pass) { o.harm(p, Place{Then: "writeerror"}, o.someWrites()) }
+func (o *occasion) failWrite(p *engine.Operation) {
+	o.harm(p, Place{Then: "writeerror"}, o.someWrites())
+}
 
 // killUnsynced leaves a change in the page cache, where the next incarnation finds it and may take it for durable. The
 // crash comes at the last moment at which it can still undo the change.
-func (o *occasion) killUnsynced(p *friend.Pass) {
+func (o *occasion) killUnsynced(p *engine.Operation) {
 	writes := 0
-	if p.Operation != "write" && o.dice.roll(2) == 1 { // the next sync may be that of a file, which saves no name
+	if p.Op != "write" && o.dice.roll(2) == 1 { // the next sync may be that of a file, which saves no name
 		writes = o.someWrites()
 	}
 	o.harm(p, Place{Then: "kill", After: true, Lasts: Duration(time.Millisecond)}, writes)
@@ -62,7 +64,7 @@ func (o *occasion) killUnsynced(p *friend.Pass) {
 func (o *occasion) someWrites() int { return 1 + o.dice.roll(2<<o.dice.roll(4)) }
 
 // harm strikes at the operation with the fault of a place, unless the node still awaits a crash.
-func (o *occasion) harm(p *friend.Pass, with Place, writes int) {
+func (o *occasion) harm(p *engine.Operation, with Place, writes int) {
 	f := o.source.Place
 	f.Then, f.After, f.Lasts = with.Then, with.After, with.Lasts
 	if o.harmedLogOf(f.Node) >= 0 || !o.strikeHere(f, p) {
@@ -79,7 +81,7 @@ func (r *rule) harmedLogOf(node sim.NodeID) int {
 }
 
 // crashWhenDue watches the operations that follow the first strike, and makes the second.
-func (r *rule) crashWhenDue(s *source, p *friend.Pass) {
+func (r *rule) crashWhenDue(s *source, p *engine.Operation) {
 	i := r.harmedLogOf(s.Node)
 	if i < 0 {
 		return

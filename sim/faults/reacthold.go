@@ -3,7 +3,7 @@ package faults
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 )
 
 // A message of an earlier term or ballot does harm only if it arrives during a later election, which takes a
@@ -11,7 +11,7 @@ import (
 
 // A heldMessage is delayed for as long as its rule allows, unless it is released earlier.
 type heldMessage struct {
-	flight   friend.Flight
+	flight   engine.Flight
 	strike   int // its index
 	sent     time.Duration
 	lately   time.Duration // see [React.Lately]
@@ -23,14 +23,14 @@ type heldMessage struct {
 // mostHeld limits the messages that wait for events. Further ones are only late.
 const mostHeld = 32
 
-func (o *occasion) hold(p *friend.Pass) {
+func (o *occasion) hold(p *engine.Operation) {
 	r := o.reactor
 	if len(r.held) == mostHeld {
 		o.delay(p)
 		return
 	}
 	held := heldMessage{strike: len(r.strikes), sent: p.Now, lately: time.Duration(o.Lately), receiver: p.Peer}
-	if p.Operation == "incoming" {
+	if p.Op == "incoming" {
 		held.receiver = p.Node
 	} else if r.fromServer(p) && o.dice.roll(2) == 1 {
 		held.request = p.CauseKind
@@ -40,23 +40,23 @@ func (o *occasion) hold(p *friend.Pass) {
 }
 
 // overtake holds a message until its receiver has handled a few others.
-func (o *occasion) overtake(p *friend.Pass) {
+func (o *occasion) overtake(p *engine.Operation) {
 	if len(o.held) == mostHeld {
 		return
 	}
 	held := heldMessage{strike: len(o.strikes), sent: p.Now, receiver: p.Peer, events: 1 + o.dice.roll(1<<o.dice.roll(4))}
-	if p.Operation == "incoming" {
+	if p.Op == "incoming" {
 		held.receiver = p.Node
 	}
 	o.await(held, o.longLength(), p)
 }
 
 // await delays the message that is being announced until it is released, but at most for some time.
-func (o *occasion) await(held heldMessage, longest time.Duration, p *friend.Pass) {
+func (o *occasion) await(held heldMessage, longest time.Duration, p *engine.Operation) {
 	r := o.reactor
 	o.strikeMessage("delay", longest, p)
 	p.Done = append(p.Done, func(time.Duration) {
-		held.flight = friend.Of(r.in.world).LastFlight()
+		held.flight = r.in.world.LastFlight()
 		if held.flight.Undelayed > 0 {
 			r.held = append(r.held, held)
 		}
@@ -79,7 +79,7 @@ func (r *reactor) release(s *source, now, ago time.Duration) {
 		}
 		if held.events > 0 {
 			waiting = append(waiting, held)
-		} else if friend.Of(r.in.world).Hasten(held.flight, held.flight.Undelayed+late) {
+		} else if r.in.world.Hasten(held.flight, held.flight.Undelayed+late) {
 			*delay = Duration(late)
 		}
 	}

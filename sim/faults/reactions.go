@@ -4,7 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -19,7 +20,7 @@ type reaction struct {
 	scope scope    // of a strike, if there are zones
 
 	// strike is called for each pass of an occasion.
-	strike func(o *occasion, p *friend.Pass)
+	strike func(o *occasion, p *engine.Operation)
 }
 
 // Groups of operations.
@@ -81,8 +82,8 @@ func findReaction(name string) *reaction {
 }
 
 // first strikes at the first pass of an occasion.
-func first(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
-	return func(o *occasion, p *friend.Pass) {
+func first(strike func(*occasion, *engine.Operation)) func(*occasion, *engine.Operation) {
+	return func(o *occasion, p *engine.Operation) {
 		if o.passes == 0 {
 			strike(o, p)
 		}
@@ -90,8 +91,8 @@ func first(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 }
 
 // one strikes at one pass. That is mostly the first, since nobody knows yet whether there will be more.
-func one(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
-	return func(o *occasion, p *friend.Pass) {
+func one(strike func(*occasion, *engine.Operation)) func(*occasion, *engine.Operation) {
+	return func(o *occasion, p *engine.Operation) {
 		if o.passes == 0 && o.dice.roll(2) == 1 {
 			o.chosen = o.dice.roll(max(len(o.in.nodes)-1, 2))
 		}
@@ -102,8 +103,8 @@ func one(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 }
 
 // most strikes at most messages of a broadcast, so that a minority may get it. At a rate of 100% it spares none.
-func most(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
-	return func(o *occasion, p *friend.Pass) {
+func most(strike func(*occasion, *engine.Operation)) func(*occasion, *engine.Operation) {
+	return func(o *occasion, p *engine.Operation) {
 		if p.Fate == (simnet.Fate{}) && (o.Rate == choice.Always || o.dice.roll(4) > 0) {
 			strike(o, p)
 		}
@@ -111,8 +112,8 @@ func most(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
 }
 
 // half strikes at each message of a broadcast with a chance of one half.
-func half(strike func(*occasion, *friend.Pass)) func(*occasion, *friend.Pass) {
-	return func(o *occasion, p *friend.Pass) {
+func half(strike func(*occasion, *engine.Operation)) func(*occasion, *engine.Operation) {
+	return func(o *occasion, p *engine.Operation) {
 		if p.Fate == (simnet.Fate{}) && o.dice.roll(2) == 1 {
 			strike(o, p)
 		}
@@ -134,14 +135,14 @@ func (o *occasion) length() time.Duration {
 	return max(length.Truncate(time.Millisecond), time.Millisecond)
 }
 
-func (o *occasion) drop(p *friend.Pass)   { o.strikeMessage("loss", 0, p) }
-func (o *occasion) delay(p *friend.Pass)  { o.strikeMessage("delay", o.length(), p) }
-func (o *occasion) stray(p *friend.Pass)  { o.strikeMessage("delay", o.longLength(), p) }
-func (o *occasion) repeat(p *friend.Pass) { o.strikeMessage("duplicate", o.length(), p) }
+func (o *occasion) drop(p *engine.Operation)   { o.strikeMessage("loss", 0, p) }
+func (o *occasion) delay(p *engine.Operation)  { o.strikeMessage("delay", o.length(), p) }
+func (o *occasion) stray(p *engine.Operation)  { o.strikeMessage("delay", o.longLength(), p) }
+func (o *occasion) repeat(p *engine.Operation) { o.strikeMessage("duplicate", o.length(), p) }
 
 // lag delays a message if its type has never made its receiver send anything. Nobody waits for such a message, so the
 // protocol goes on to later steps, with which it may collide: a cleanup, a notification, the second phase of a commit.
-func (o *occasion) lag(p *friend.Pass) {
+func (o *occasion) lag(p *engine.Operation) {
 	const examples = 3 // before these, an answer may only not have been seen yet
 	if p.Fate != (simnet.Fate{}) || o.source.Times < examples || p.Peer >= len(o.sources) {
 		return
@@ -152,16 +153,16 @@ func (o *occasion) lag(p *friend.Pass) {
 	}
 }
 
-func (o *occasion) restart(p *friend.Pass) {
+func (o *occasion) restart(p *engine.Operation) {
 	o.strikeAt(Entry{o.begins(p), time.Millisecond, Crash{[]sim.NodeID{o.source.Node}}})
 }
 
-func (o *occasion) crash(p *friend.Pass) {
+func (o *occasion) crash(p *engine.Operation) {
 	o.strikeAt(Entry{o.begins(p), o.length(), Crash{o.victims(o.source.Node)}})
 }
 
 // outlive lets messages arrive in the next life of their sender, which may have forgotten them.
-func (o *occasion) outlive(p *friend.Pass) {
+func (o *occasion) outlive(p *engine.Operation) {
 	if p.Fate == (simnet.Fate{}) {
 		o.delay(p)
 	}
@@ -175,12 +176,12 @@ func (o *occasion) outlive(p *friend.Pass) {
 	o.strikeAt(Entry{at, time.Millisecond, Crash{[]sim.NodeID{o.source.Node}}})
 }
 
-func (o *occasion) interrupt(p *friend.Pass) {
+func (o *occasion) interrupt(p *engine.Operation) {
 	f := o.source.Place
 	f.Then, f.Lasts = "crash", Duration(o.length())
 	f.After = f.Operation != "point"
 	// A crash after an operation on the disk takes effect at the next one that is watched, and a plain plan watches fewer.
-	if o.Disks && !o.in.world.HasMachines() {
+	if o.Disks && !host.Of(o.in.world).HasMachines() {
 		f.After = false
 	}
 	if !o.strikeHere(f, p) {
@@ -188,20 +189,20 @@ func (o *occasion) interrupt(p *friend.Pass) {
 	}
 }
 
-func (o *occasion) restartReceiver(p *friend.Pass) {
+func (o *occasion) restartReceiver(p *engine.Operation) {
 	r, receiver := o.rule, sim.NodeID(p.Peer)
 	if !has(r.Nodes, receiver) {
 		return
 	}
 	p.Done = append(p.Done, func(time.Duration) {
-		arrives := friend.Of(r.in.world).LastFlight().Undelayed
+		arrives := r.in.world.LastFlight().Undelayed
 		if arrives > 0 {
 			r.strikeAt(Entry{soon(arrives), time.Millisecond, Crash{r.victims(receiver)}})
 		}
 	})
 }
 
-func (o *occasion) pause(p *friend.Pass) {
+func (o *occasion) pause(p *engine.Operation) {
 	at := o.begins(p)
 	length := o.length()
 	for _, node := range o.victims(o.source.Node) {
@@ -213,28 +214,28 @@ func (o *occasion) pause(p *friend.Pass) {
 const roundTrips = 3 * time.Millisecond
 
 // begins draws when a fault begins: before the messages of the handler arrive, or while they are being answered.
-func (o *occasion) begins(p *friend.Pass) time.Duration {
+func (o *occasion) begins(p *engine.Operation) time.Duration {
 	if o.dice.roll(2) == 0 {
 		return soon(p.Now)
 	}
 	return o.duringAnswers(p)
 }
 
-func (o *occasion) duringAnswers(p *friend.Pass) time.Duration {
+func (o *occasion) duringAnswers(p *engine.Operation) time.Duration {
 	const steps = 300
 	return soon(p.Now + roundTrips/steps*time.Duration(o.dice.roll(steps)))
 }
 
-func (o *occasion) pauseClient(p *friend.Pass) {
+func (o *occasion) pauseClient(p *engine.Operation) {
 	o.strikeClient(p, func(name string) Fault { return ClientPause{name} })
 }
 
-func (o *occasion) cutClient(p *friend.Pass) {
+func (o *occasion) cutClient(p *engine.Operation) {
 	o.strikeClient(p, func(name string) Fault { return ClientCut{name} })
 }
 
 // strikeClient injects a fault into the other end of a message, if that is a client.
-func (o *occasion) strikeClient(p *friend.Pass, fault func(name string) Fault) {
+func (o *occasion) strikeClient(p *engine.Operation, fault func(name string) Fault) {
 	w, peer := o.in.world, sim.NodeID(p.Peer)
 	if p.Peer > len(o.in.nodes) && has(w.Clients(), peer) {
 		o.strikeAt(Entry{soon(p.Now), o.length(), fault(w.Name(peer))})

@@ -3,7 +3,7 @@ package faults
 import (
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/watch"
 )
 
 // A fault that is shorter than the timeouts of the servers goes unnoticed, and one that is far longer wastes the run. A
@@ -19,7 +19,7 @@ func (r *rule) fitLengths() {
 	}
 	assumed := time.Duration(r.given.Timeout)
 	span := min(assumed, time.Hour) * timeoutsInSpan
-	seen := friend.Of(r.in.world).Timeouts(span)
+	seen := watch.TimeoutsOf(r.in.world, span)
 	if seen.Least == 0 {
 		return
 	}

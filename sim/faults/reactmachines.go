@@ -3,7 +3,7 @@ package faults
 import (
 	"slices"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -21,7 +21,7 @@ var callReactions = []reaction{
 
 // atCall returns the reaction that aims a kind of fault at some operations. It may need further kinds.
 func atCall(kind, text string, operations []string, needs ...string) reaction {
-	strike := func(o *occasion, p *friend.Pass) {
+	strike := func(o *occasion, p *engine.Operation) {
 		f := o.source.Place
 		f.Then, f.After = kind, kind == "kill"
 		if f.aim().lasts > 0 {
@@ -38,11 +38,11 @@ func (f React) harmful() bool {
 }
 
 // sourceOfCall returns the code location of a system call, or nil if no rule could strike there.
-func (r *reactor) sourceOfCall(p *friend.Pass) *source {
+func (r *reactor) sourceOfCall(p *engine.Operation) *source {
 	// A location takes a call stack, and for a program an exchange with its process. Most calls are reads, which need none.
 	wanted := func(e Entry) bool {
 		f, ok := e.Fault.(React)
-		return ok && f.Disks && has(f.Nodes, sim.NodeID(p.Node)) && slices.Contains(findReaction(f.Then).at, p.Operation)
+		return ok && f.Disks && has(f.Nodes, sim.NodeID(p.Node)) && slices.Contains(findReaction(f.Then).at, p.Op)
 	}
 	if !slices.ContainsFunc(r.in.plan, wanted) {
 		return nil

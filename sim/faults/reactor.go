@@ -5,7 +5,9 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -91,7 +93,7 @@ func (r *reactor) add(added *rule) {
 		clear(r.byCause)
 		r.began = r.in.world.Now()
 		r.zoning = newZoning(added.Zones)
-		r.unwatch = friend.Of(r.in.world).AtMessages(r.observe)
+		r.unwatch = watch.AtMessages(r.in.world, r.observe)
 	}
 	r.rules = append(r.rules, added)
 	r.version++
@@ -106,7 +108,7 @@ func (r *reactor) remove(ended *rule) {
 }
 
 // observe is called before each operation of a server. It allocates only for what is new, and for strikes.
-func (r *reactor) observe(p *friend.Pass) {
+func (r *reactor) observe(p *engine.Operation) {
 	if p.Name == "" && !r.ofDisks { // somebody else watches the disks, which must not change what counts as rare
 		return
 	}
@@ -147,12 +149,12 @@ func (r *reactor) observe(p *friend.Pass) {
 }
 
 // sourceOf returns nil for an operation that no [Place] could name.
-func (r *reactor) sourceOf(p *friend.Pass) *source {
+func (r *reactor) sourceOf(p *engine.Operation) *source {
 	if p.Node >= len(r.sources) { // a server that gets no faults
 		return nil
 	}
 	// The call stacks of a node would cost more than its whole run. Its causes tell its writes apart well enough.
-	if p.Name == "" && r.in.world.HasMachines() {
+	if p.Name == "" && host.Of(r.in.world).HasMachines() {
 		return r.sourceOfCall(p)
 	}
 	if p.Kind == "" {
@@ -169,10 +171,10 @@ func (r *reactor) sourceOf(p *friend.Pass) *source {
 }
 
 // sourceNamed returns nil if the node has too many sources.
-func (r *reactor) sourceNamed(p *friend.Pass, name string) *source {
+func (r *reactor) sourceNamed(p *engine.Operation, name string) *source {
 	known := r.sources[p.Node]
 	for i, s := range known {
-		if s.In == name && s.Operation == p.Operation {
+		if s.In == name && s.Operation == p.Op {
 			if i > 0 && s.Times > known[i-1].Times { // frequent ones move to the front
 				known[i-1], known[i] = s, known[i-1]
 			}
@@ -182,7 +184,7 @@ func (r *reactor) sourceNamed(p *friend.Pass, name string) *source {
 	if len(known) == mostSources {
 		return nil
 	}
-	s := &source{Place: Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: name, Strike: true}}
+	s := &source{Place: Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: name, Strike: true}}
 	s.inCluster = r.counterOf(s)
 	r.sources[p.Node] = append(known, s)
 	return s
@@ -208,7 +210,7 @@ func (r *reactor) isScarce(s *source) bool {
 }
 
 // fromServer reports whether the running handler is that of a message between servers.
-func (r *reactor) fromServer(p *friend.Pass) bool {
+func (r *reactor) fromServer(p *engine.Operation) bool {
 	request := func(s *source) bool { return s.Operation == "incoming" && s.In == p.CauseKind }
 	return p.Cause != "timer" && p.Cause != "start" && !slices.ContainsFunc(r.sources[p.Node], request)
 }
@@ -233,7 +235,7 @@ func (s *source) triggerOf(cause string) *trigger {
 }
 
 // beginOccasion is called at the first pass of a trigger in a handler.
-func (r *reactor) beginOccasion(s *source, t *trigger, p *friend.Pass) {
+func (r *reactor) beginOccasion(s *source, t *trigger, p *engine.Operation) {
 	if t.version != r.version {
 		r.aim(s, t)
 	}
@@ -315,7 +317,7 @@ func (r *reactor) counterOfCause(s *source, cause string) *int {
 // topicAt returns the topic of the choices whether the rule strikes at a trigger.
 func (r *rule) topicAt(s *source, cause string) choice.Topic {
 	subject := r.Then + " " + strconv.Itoa(r.Pick) + ": " + s.Node.String() + " " + s.Operation + " " + s.In + " after " + cause
-	return choice.NewTopic(friend.StrikeDomain, subject)
+	return choice.NewTopic(watch.StrikeDomain, subject)
 }
 
 // dice turn the answer to one choice into many numbers.

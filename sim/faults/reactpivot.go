@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -93,7 +93,7 @@ type sceneStep struct {
 const largestGroup = 5
 
 // beginPivots lets the rule follow the run from its first occasion on.
-func (o *occasion) beginPivots(p *friend.Pass) {
+func (o *occasion) beginPivots(p *engine.Operation) {
 	if o.follow != nil {
 		return
 	}
@@ -115,7 +115,7 @@ func (s *pivoting) isClient(id sim.NodeID) bool  { return int(id) >= len(s.outsi
 func (s *pivoting) mayEnd(now time.Duration) bool { return !s.lasting && now > s.notBefore }
 
 // observe sees every pass, and gives the messages their fates.
-func (s *pivoting) observe(src *source, p *friend.Pass) {
+func (s *pivoting) observe(src *source, p *engine.Operation) {
 	node, peer := src.Node, sim.NodeID(p.Peer)
 	if src.Operation == "incoming" {
 		s.observeRequest(src, p)
@@ -154,7 +154,7 @@ func (s *pivoting) observe(src *source, p *friend.Pass) {
 }
 
 // findGroup chooses the servers that take turns, unless it is too early to tell the groups of a large cluster apart.
-func (s *pivoting) findGroup(node sim.NodeID, p *friend.Pass) {
+func (s *pivoting) findGroup(node sim.NodeID, p *engine.Operation) {
 	all := s.in.nodes
 	if s.in.groups != nil || len(all) <= largestGroup {
 		s.group = all
@@ -197,7 +197,7 @@ func (s *pivoting) followGroup() {
 }
 
 // observeStep decides at a step of the protocol whether the scene ends.
-func (s *pivoting) observeStep(src *source, p *friend.Pass) {
+func (s *pivoting) observeStep(src *source, p *engine.Operation) {
 	node := src.Node
 	isFirstPass := p.Step != s.handler
 	s.handler, s.isNewStep = p.Step, false
@@ -259,7 +259,7 @@ type sceneEnd struct {
 }
 
 // nextScene lets the outsiders in, and puts others out.
-func (s *pivoting) nextScene(p *friend.Pass, end sceneEnd) {
+func (s *pivoting) nextScene(p *engine.Operation, end sceneEnd) {
 	s.lastOfScene = 0
 	if end.afterHandler {
 		s.lastOfScene = p.Step

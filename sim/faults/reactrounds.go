@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
@@ -53,7 +53,7 @@ func (r *rounds) waveOf(s *source) *wave {
 }
 
 // joinWave adds a sender to the wave of its message, or begins the next wave.
-func (o *occasion) joinWave(p *friend.Pass) {
+func (o *occasion) joinWave(p *engine.Operation) {
 	if o.follow == nil {
 		o.follow = o.rule.hideVote
 	}
@@ -103,7 +103,7 @@ func (o *occasion) nextWave(previous *wave, now time.Duration) wave {
 }
 
 // hideVote drops a message if its wave says so.
-func (r *rule) hideVote(s *source, p *friend.Pass) {
+func (r *rule) hideVote(s *source, p *engine.Operation) {
 	receiver := sim.NodeID(p.Peer)
 	if s.Operation != "message" || p.Fate != (simnet.Fate{}) || !has(r.Nodes, s.Node) || !has(r.Nodes, receiver) {
 		return

@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/sim"
 )
@@ -26,7 +26,7 @@ type sleeper struct {
 }
 
 // sleep pauses the node after its handler, unless another one still sleeps.
-func (o *occasion) sleep(p *friend.Pass) {
+func (o *occasion) sleep(p *engine.Operation) {
 	if p.Now < o.sleeper.until {
 		return
 	}
@@ -56,7 +56,7 @@ func (o *occasion) sleep(p *friend.Pass) {
 }
 
 // isolateSleeper drops or delays the last messages of the sleeper, and some of those that are sent to it.
-func (r *rule) isolateSleeper(from *source, p *friend.Pass) {
+func (r *rule) isolateSleeper(from *source, p *engine.Operation) {
 	s := &r.sleeper
 	if p.Now >= s.until || from.Operation != "message" || p.Fate != (simnet.Fate{}) {
 		return

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -129,7 +129,7 @@ func (r *reactor) strikeAgain(e *echo, s *source) {
 }
 
 // strikeIn lets an occasion strike at one of its passes.
-func (o *occasion) strikeIn(p *friend.Pass) {
+func (o *occasion) strikeIn(p *engine.Operation) {
 	if o.zones == nil || o.reaction.scope != eachMessage {
 		o.reaction.strike(o, p)
 		return

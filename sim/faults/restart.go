@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -24,7 +24,7 @@ func (f SlowStart) String() string {
 }
 
 func (f SlowStart) inject(in *Injector) func() {
-	return friend.Of(in.world).SlowStarts(int(f.Node), f.Rate, time.Duration(f.By), in.awaitHit())
+	return host.Of(in.world).SlowStarts(int(f.Node), f.Rate, time.Duration(f.By), in.awaitHit())
 }
 
 // restartGenerators are those of the profile "restart". A fault at a random time rarely comes between an acknowledgement

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -33,7 +33,7 @@ func (s *strike) entry() Entry {
 }
 
 // PlainPlan returns the plan with each [React] replaced by the faults that it has injected so far.
-func (in friendInjector) PlainPlan() Plan {
+func (in *Injector) PlainPlan() Plan {
 	if in.reactor == nil {
 		return in.given
 	}
@@ -96,7 +96,7 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 func (r *rule) afterHandlers(e Entry) time.Duration {
 	at := e.At
 	for _, node := range e.crashes() {
-		busyUntil := friend.Of(r.in.world).BusyUntil(int(node))
+		busyUntil := r.in.world.Actor(node).BusyUntil
 		if busyUntil >= at {
 			at = soon(busyUntil)
 		}
@@ -129,7 +129,7 @@ func (r *reactor) endCutAt(until time.Duration) bool {
 }
 
 // strikeHere injects a fault at the operation that is being announced, and reports whether the limit has allowed that.
-func (r *rule) strikeHere(f Place, p *friend.Pass) bool {
+func (r *rule) strikeHere(f Place, p *engine.Operation) bool {
 	if !r.admit(Entry{At: r.began, Fault: f}) {
 		return false
 	}
@@ -140,7 +140,7 @@ func (r *rule) strikeHere(f Place, p *friend.Pass) bool {
 }
 
 // strikeMessage gives the message that is being announced a fate.
-func (o *occasion) strikeMessage(kind string, by time.Duration, p *friend.Pass) {
+func (o *occasion) strikeMessage(kind string, by time.Duration, p *engine.Operation) {
 	f := o.source.Place
 	f.Then, f.By = kind, Duration(by)
 	o.strikes = append(o.strikes, strike{Entry{At: o.began}, f})

@@ -4,7 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -13,7 +14,7 @@ import (
 type site struct {
 	first  Place  // without a fault, and with any Times
 	passes []pass // in order
-	stack  string // see [friend.Pass.Where]
+	stack  string // see [engine.Operation.Where]
 	tears  bool   // it is a write of a node that a crash can tear, and the sweep follows that up
 }
 
@@ -26,7 +27,7 @@ type pass struct {
 // Sweep watches a world that has not run yet, and will have the faults of base. After the run, places returns an
 // element for each distinct place that the servers came to while there could be faults. It consists of plans: base
 // with a [Place] for each kind of the profile that applies there, at up to this number of passes.
-func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places func() [][]Plan) {
+func (p Profile) Sweep(w *engine.World, shape Shape, base Plan, passes int) (places func() [][]Plan) {
 	type key struct {
 		Place
 		exact string
@@ -34,7 +35,7 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 	var sites []*site
 	known, counts := make(map[key]*site), make(map[Place]int) // only looked up
 	origin := w.Now()
-	friend.Of(w).AtPasses(func(p *friend.Pass) {
+	watch.AtOperations(w, func(p *engine.Operation) {
 		if p.Now >= origin+shape.Span {
 			return
 		}
@@ -42,9 +43,9 @@ func (p Profile) Sweep(w *sim.World, shape Shape, base Plan, passes int) (places
 		if p.Kind != "" {
 			in = p.Kind
 		}
-		place := Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in}
+		place := Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: in}
 		if counts[place]++; in != "" {
-			counts[Place{Node: place.Node, Operation: p.Operation}]++ // a Place without In counts all
+			counts[Place{Node: place.Node, Operation: p.Op}]++ // a Place without In counts all
 		}
 		s := known[key{place, exact}]
 		if s == nil {

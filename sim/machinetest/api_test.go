@@ -12,7 +12,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -47,8 +47,8 @@ func TestFaultsOfAnAPI(t *testing.T) {
 			})
 			web.API(w, "pay.example", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { handled++ }))
 			return scenarios.Setup{}
-		})
-		r := mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"0s","fault":"api","node":2,`+fault+`}`)})
+		}).Inner()
+		r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"0s","fault":"api","node":2,`+fault+`}`)})
 		if strings.Join(got, ", ") != want || r.Verdict != checkers.Holds || len(r.NotInjected()) > 0 {
 			t.Errorf("%s:\ngot  %s, %v\nwant %s", fault, strings.Join(got, ", "), r.Violations, want)
 		}
@@ -75,7 +75,7 @@ func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
 			c.AwaitHeal()
 			c.Never("the API has crashed", len(w.Endings(api)) > 0)
 		}}}
-	})
+	}).Inner()
 	r := huntAndShrink(t, s, 30)
 	if len(r.Plan) != 1 || faults.KindOf(r.Plan[0].Fault) != "api" || kindOf(r) != "a second charge" {
 		t.Errorf("got %v\n%v", r.Violations, r.Plan)
@@ -83,7 +83,7 @@ func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
 }
 
 // payOrders has a client that pays each order once more if the status calls for that. Otherwise it takes it as paid.
-func payOrders(withKey bool, retries func(status int) bool) *scenarios.Scenario {
+func payOrders(withKey bool, retries func(status int) bool) *runner.Scenario {
 	return scenarios.New("orders", func(w *sim.World) scenarios.Setup {
 		charged := make(map[string]bool)
 		web.API(w, "pay.example", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -107,7 +107,7 @@ func payOrders(withKey bool, retries func(status int) bool) *scenarios.Scenario 
 			})
 		}
 		return scenarios.Setup{Without: faults.KindsExcept("api"), Workload: scenarios.Workload{Clients: 1, Operations: 10, Client: customer}}
-	})
+	}).Inner()
 }
 
 func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
@@ -119,7 +119,7 @@ func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
 	contains(t, fmt.Sprint(kindOf(r), r.Plan), "an unpaid order", "answer the")
 
 	for seed := range uint64(30) {
-		r = mustRun(t, payOrders(true, anyError), scenarios.Config{Seed: seed})
+		r = mustRun(t, payOrders(true, anyError), runner.Config{Seed: seed})
 		if r.Verdict != checkers.Holds {
 			t.Errorf("with a key, seed %d: %v", seed, r.Violations)
 		}
@@ -129,7 +129,7 @@ func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
 func TestSearchDrawsAmbiguousStatuses(t *testing.T) {
 	s := payOrders(true, func(int) bool { return false })
 	for seed := range uint64(30) {
-		plan := mustRun(t, s, scenarios.Config{Seed: seed, EventLimit: 1}).Plan
+		plan := mustRun(t, s, runner.Config{Seed: seed, EventLimit: 1}).Plan
 		if strings.Contains(fmt.Sprint(plan), "but answer it with 50") {
 			return
 		}
@@ -176,8 +176,8 @@ func TestRequestsOfAClientAreOperations(t *testing.T) {
 			op.OK(nil)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
-	r := mustRun(t, s, scenarios.Config{})
+	}).Inner()
+	r := mustRun(t, s, runner.Config{})
 	var got []string
 	for _, op := range r.World.History().Operations() {
 		got = append(got, fmt.Sprint(op.Input, ": ", op.Outcome, " after ", (op.Return-op.Call).Round(time.Second)))
@@ -186,7 +186,7 @@ func TestRequestsOfAClientAreOperations(t *testing.T) {
 		"POST http://a/broken: unknown after 0s", "POST http://a/stuck: unknown after 1s", "POST http://a:81/: fail after 0s",
 		"POST http://a/echo: ok after 0s", "own: ok after 0s")
 	equal(t, bodies, "hello", "hello", "hello")
-	if all := friend.Of(r).Evidence(); all.Count(evidence.Requests) != 3 {
+	if all := r.Evidence(); all.Count(evidence.Requests) != 3 {
 		t.Errorf("the evidence is: %s", all.Summary())
 	}
 }
@@ -201,8 +201,8 @@ func TestPollingIsNoProgress(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
-	r := mustRun(t, s, scenarios.Config{EventLimit: 10_000})
+	}).Inner()
+	r := mustRun(t, s, runner.Config{EventLimit: 10_000})
 	contains(t, fmt.Sprint(r.Violations), "30s later some clients still had not finished")
 }
 
@@ -211,8 +211,8 @@ func TestErrorsOfAClientExplainATestOfNothing(t *testing.T) {
 		w.Machine("a", serveStatuses)
 		w.Go("client", func(p *sim.Process) { web.Client(p, time.Second).Get("http://a/missing") })
 		return scenarios.Setup{Faults: "calm"}
-	})
-	all := friend.Of(mustRun(t, s, scenarios.Config{})).Evidence()
+	}).Inner()
+	all := mustRun(t, s, runner.Config{}).Evidence()
 	contains(t, all.CommonError(), `GET http://a/missing: "404 Not Found"`)
 }
 
@@ -229,12 +229,12 @@ func TestFaultsOfServicesRepeat(t *testing.T) {
 			"pay": func(p *sim.Process) { web.Client(p, time.Second).Get("https://pay.example/") },
 		}
 		return setup
-	})
+	}).Inner()
 	injected := make(map[string]int)
 	for i, profile := range []string{"restart", "network"} {
 		for seed := range uint64(4) {
 			seed += 4 * uint64(i)
-			config := scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": profile}}
+			config := runner.Config{Seed: seed, Parameters: map[string]string{"faults": profile}}
 			first := mustRun(t, s, config)
 			config.Record = true
 			if second := mustRun(t, s, config); second.Hash != first.Hash || first.Verdict != checkers.Holds {

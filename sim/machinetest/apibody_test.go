@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -81,8 +82,8 @@ func (u upload) handled(t *testing.T, fault string) string {
 			w.KillAt(time.Second, sender)
 		}
 		return scenarios.Setup{Faults: "calm", Span: 6 * time.Second}
-	})
-	var config scenarios.Config
+	}).Inner()
+	var config runner.Config
 	if fault != "" {
 		config.Plan = readPlan(t, `{"at":"0s","fault":"api","node":1,`+fault+`}`)
 	}

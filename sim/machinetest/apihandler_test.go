@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -27,7 +28,7 @@ var handlerFaults = map[string]string{
 }
 
 // callAPI makes one request, and returns the status and the first line of the answer.
-func callAPI(t *testing.T, fault, scheme, path string, timeout time.Duration, handler http.HandlerFunc) (answer string, _ *scenarios.Result) {
+func callAPI(t *testing.T, fault, scheme, path string, timeout time.Duration, handler http.HandlerFunc) (answer string, _ *runner.Result) {
 	t.Helper()
 	running := 0
 	call := func() string {
@@ -71,8 +72,8 @@ func callAPI(t *testing.T, fault, scheme, path string, timeout time.Duration, ha
 			w.Always("the handler has returned", running == 0)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
-	var config scenarios.Config
+	}).Inner()
+	var config runner.Config
 	if fault != "" {
 		config.Plan = readPlan(t, `{"at":"0s","fault":"api","node":1,`+fault+`}`)
 	}

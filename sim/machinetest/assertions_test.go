@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -41,7 +42,7 @@ func assertIn(t *testing.T, disk storage.Conditions, text string) (found []strin
 		for _, v := range w.Violations() {
 			found = append(found, v.Checker+": "+v.Message)
 		}
-		for _, s := range w.Situations() {
+		for _, s := range (*engine.World)(w).Situations() {
 			found = append(found, fmt.Sprintf("%s: %d of %d", s.Name, s.Held, s.Asked))
 		}
 	}

@@ -18,12 +18,14 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -98,11 +100,11 @@ func TestFilesOfVersions(t *testing.T) {
 }
 
 // runBinary runs a world without faults.
-func runBinary(t *testing.T, build func(w *sim.World)) (*scenarios.Result, error) {
+func runBinary(t *testing.T, build func(w *sim.World)) (*runner.Result, error) {
 	return executor.Run(t.Context(), scenarios.New("binary", func(w *sim.World) scenarios.Setup {
 		build(w)
 		return scenarios.Setup{Faults: "calm"}
-	}), scenarios.Config{})
+	}).Inner(), runner.Config{})
 }
 
 func contains(t *testing.T, text string, parts ...string) {
@@ -171,7 +173,7 @@ func TestServerThatEndsAtOnce(t *testing.T) {
 	} {
 		r, err := scenarios.New("ends", func(w *sim.World) scenarios.Setup {
 			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		if err != nil || (r.Verdict == checkers.Holds) != (test.want == "") {
 			t.Fatalf("%s: got %v, %v", name, r, err)
 		}
@@ -188,8 +190,8 @@ func TestPageNamesTheBuilds(t *testing.T) {
 		w.Program("a", binary("serve"), next)
 		w.Program("b", binary("serve"), next)
 		return scenarios.Setup{Faults: "calm"}
-	})
-	r, err := s.Run(t.Context(), scenarios.Config{Record: true})
+	}).Inner()
+	r, err := s.Run(t.Context(), runner.Config{Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -212,7 +214,7 @@ func TestRandomNumbersInFIPSMode(t *testing.T) {
 }
 
 func TestRunsThatWaitForTheBuildOfAnotherAreNotStuck(t *testing.T) {
-	var waiting sim.Monitor
+	var waiting engine.Monitor
 	waiting.Advanced()
 	done := make(chan struct{})
 	go func() {
@@ -275,7 +277,7 @@ func (c lineClient) Do(in history.Input) (out history.Output, err error) {
 	return out, err
 }
 
-func storeBinary(args ...string) *scenarios.Scenario {
+func storeBinary(args ...string) *runner.Scenario {
 	return scenarios.New("store", func(w *sim.World) scenarios.Setup {
 		w.Program("store", binary(args...))
 		return scenarios.Setup{
@@ -283,7 +285,7 @@ func storeBinary(args ...string) *scenarios.Scenario {
 			Faults:   "crash",
 			Check:    scenarios.Linearizable(w, "register"),
 		}
-	})
+	}).Inner()
 }
 
 // children returns the IDs of the child processes of this one.
@@ -306,14 +308,14 @@ func children(t *testing.T) (ids []string) {
 func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 	defer child.Keep()()
 	s := storeBinary("serve", "careless")
-	if _, err := storeBinary("serve").Run(t.Context(), scenarios.Config{}); err != nil { // leaves a process
+	if _, err := storeBinary("serve").Run(t.Context(), runner.Config{}); err != nil { // leaves a process
 		t.Fatal(err)
 	}
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}})
+	r, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}})
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatalf("got %v, %v", r, err)
 	}
-	if friend.Of(r.World).Children().Reused() {
+	if host.Of((*engine.World)(r.World)).Children().Reused() {
 		t.Error("the failure is that of reused processes")
 	}
 	repro := store.NewRepro(r)
@@ -337,7 +339,7 @@ func TestBinaryInAnEndlessLoop(t *testing.T) {
 	s := scenarios.New("spin", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("spin"))
 		return scenarios.Setup{Faults: "calm"}
-	})
+	}).Inner()
 	report, err := explore.Hunt{Scenario: s, Seeds: 1, Workers: 1, StuckAfter: time.Second}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

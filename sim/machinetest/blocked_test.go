@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -27,11 +28,11 @@ func stuckReport(t *testing.T, setup scenarios.Setup, addServers func(w *sim.Wor
 		addServers(w)
 		w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
 		return setup
-	})
-	var results [2]*scenarios.Result
+	}).Inner()
+	var results [2]*runner.Result
 	for i := range results {
 		var err error
-		results[i], err = executor.Run(t.Context(), scenario, scenarios.Config{Record: i == 1, Plan: faults.Plan{}})
+		results[i], err = executor.Run(t.Context(), scenario, runner.Config{Record: i == 1, Plan: faults.Plan{}})
 		if err != nil || len(results[i].Violations) == 0 {
 			t.Fatalf("got %v and the error %v, want a violation", results[i], err)
 		}

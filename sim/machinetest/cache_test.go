@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -65,7 +66,7 @@ func sections() []section {
 }
 
 // inSection is a scenario in which two machines are in a section at once, late in the run.
-func inSection(s section) *scenarios.Scenario {
+func inSection(s section) *runner.Scenario {
 	return scenarios.New("section", func(w *sim.World) scenarios.Setup {
 		var entered atomic.Int32
 		for _, name := range []string{"a", "b"} {
@@ -85,7 +86,7 @@ func inSection(s section) *scenarios.Scenario {
 			p.Always("both were in their own section", entered.Load() == 2) //seedbed:allow machines count
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
+	}).Inner()
 }
 
 // Runs depend neither on the cache of variables nor on the runs before them.
@@ -97,7 +98,7 @@ func TestRunsDoNotDependOnTheCache(t *testing.T) {
 			each = slices.Backward(sections())
 		}
 		for i, s := range each {
-			result, err := inSection(s).Run(t.Context(), scenarios.Config{Seed: uint64(i)})
+			result, err := inSection(s).Run(t.Context(), runner.Config{Seed: uint64(i)})
 			if err != nil || result.Verdict != checkers.Holds {
 				t.Fatalf("section %d: %v, %+v", i, err, result)
 			}

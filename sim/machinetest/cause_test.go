@@ -13,6 +13,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -21,7 +22,7 @@ import (
 
 // stuckAfterCrash runs a program that writes a file without syncing it, and calls restarted after a crash. If that has lost
 // the write, a client waits for ever. The neighbors pass: the first has no crash, and in the second it loses nothing.
-func stuckAfterCrash(t *testing.T, restarted func(damaged bool)) (*scenarios.Result, []explain.Neighbor) {
+func stuckAfterCrash(t *testing.T, restarted func(damaged bool)) (*runner.Result, []explain.Neighbor) {
 	t.Helper()
 	s := scenarios.New("cause", func(w *sim.World) scenarios.Setup {
 		var damaged atomic.Bool
@@ -47,9 +48,9 @@ func stuckAfterCrash(t *testing.T, restarted func(damaged bool)) (*scenarios.Res
 			}
 		})
 		return scenarios.Setup{Span: 2 * time.Second, Bound: 10 * time.Second}
-	})
-	run := func(plan ...faults.Entry) *scenarios.Result {
-		return runPayments(t, s, scenarios.Config{Record: true, Plan: plan, Choices: choice.Mode{Benign: true}})
+	}).Inner()
+	run := func(plan ...faults.Entry) *runner.Result {
+		return runPayments(t, s, runner.Config{Record: true, Plan: plan, Choices: choice.Mode{Benign: true}})
 	}
 	loses, keeps := faults.Entry{Fault: faults.PowerLoss{Lose: choice.Always}}, faults.Entry{Fault: faults.PowerLoss{Lose: 1}}
 	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
@@ -118,14 +119,14 @@ func TestReportLeadsWithAChangeOfVersion(t *testing.T) {
 			}
 			return checkers.VerdictOf([]checkers.Violation{{Checker: "always", Message: "wrong"}})
 		}}
-	})
-	calm := explain.Neighbor{Result: runPayments(t, s, scenarios.Config{Record: true, Plan: faults.Plan{}})}
+	}).Inner()
+	calm := explain.Neighbor{Result: runPayments(t, s, runner.Config{Record: true, Plan: faults.Plan{}})}
 	const upgrade = `{"at":"1s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"500ms","down":"10ms"}`
 	for want, plan := range map[string]faults.Plan{
 		"a change of version, which is the only fault: a restarts as version 1": readPlan(t, upgrade),
 		"": readPlan(t, upgrade, `{"at":"3s","for":"1ms","fault":"crash","nodes":[1]}`),
 	} {
-		r, err := s.Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+		r, err := s.Run(t.Context(), runner.Config{Record: true, Plan: plan})
 		if err != nil {
 			t.Fatal(err)
 		}

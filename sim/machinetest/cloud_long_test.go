@@ -13,9 +13,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -26,7 +28,7 @@ import (
 type backendCall func() func() error
 
 // frontOf returns a service that needs a backend for each change, under the profile "cloud".
-func frontOf(outside bool, newCall backendCall) *scenarios.Scenario {
+func frontOf(outside bool, newCall backendCall) *runner.Scenario {
 	return scenarios.New("front", func(w *sim.World) scenarios.Setup {
 		healthy := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 		if outside {
@@ -51,7 +53,7 @@ func frontOf(outside bool, newCall backendCall) *scenarios.Scenario {
 			}
 		})
 		return scenarios.Setup{Faults: "cloud"}
-	})
+	}).Inner()
 }
 
 func getWith(client *http.Client, url string) func() error {
@@ -90,7 +92,7 @@ func TestCloudFindsAndExplains(t *testing.T) {
 		}
 	}
 	for name, test := range map[string]struct {
-		scenario *scenarios.Scenario
+		scenario *runner.Scenario
 		want     []string
 	}{
 		"resolves a server once": {frontOf(false, resolvesOnce),
@@ -117,9 +119,9 @@ func TestDefaultSearchKillsConnectionsUnlessTheBoundIsStated(t *testing.T) {
 	for bound, want := range map[time.Duration]bool{0: true, 20 * time.Second: false} {
 		lacksPings := frontOf(true, withTimeout("https://backend"))
 		inCloud := lacksPings.Build
-		lacksPings.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		lacksPings.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 			inCloud(w, values, mistake)
-			return scenarios.Setup{Bound: bound}
+			return runner.Setup{Bound: bound}
 		}
 		found := false
 		for seed := range uint64(5) {
@@ -133,15 +135,15 @@ func TestDefaultSearchKillsConnectionsUnlessTheBoundIsStated(t *testing.T) {
 }
 
 // holdsInCloud also checks that the faults have had an effect.
-func holdsInCloud(t *testing.T, s *scenarios.Scenario) {
+func holdsInCloud(t *testing.T, s *runner.Scenario) {
 	t.Helper()
 	struck := false
 	for _, seed := range slow.Seeds(15, 300) {
-		r := mustRun(t, s, scenarios.Config{Seed: seed})
+		r := mustRun(t, s, runner.Config{Seed: seed})
 		if r.Verdict != checkers.Holds {
 			t.Fatalf("seed %d: %s %v under\n%v", seed, r.Verdict, r.Violations, r.Plan)
 		}
-		struck = struck || friend.Of(r.World).NeedsTimeouts()
+		struck = struck || host.Of((*engine.World)(r.World)).NeedsTimeouts()
 	}
 	if !struck {
 		t.Error("no connection has died, and no address has changed")
@@ -162,7 +164,7 @@ func TestCorrectServicesHoldInCloud(t *testing.T) {
 			return withTimeout("http://" + address)()()
 		}
 	}
-	for name, s := range map[string]*scenarios.Scenario{
+	for name, s := range map[string]*runner.Scenario{
 		"timeout":         frontOf(false, withTimeout("http://backend")),
 		"outside API":     frontOf(true, withTimeout("http://backend")),
 		"pings":           frontOf(true, pings),
@@ -202,5 +204,5 @@ func TestClientsNeedNotCopeWithCloud(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Faults: "cloud", Bound: 25 * time.Second}
-	}))
+	}).Inner())
 }

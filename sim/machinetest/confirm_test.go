@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -19,11 +21,11 @@ func TestTrialThatFailsOnlyInUsedProcessesIsNotConfirmed(t *testing.T) {
 			for range 2 {
 				p.Always("it works", p.Exec(binary("exit", "0")) == nil)
 			}
-			p.Always("the process is new", !friend.Of(w).Children().Reused())
+			p.Always("the process is new", !host.Of((*engine.World)(w)).Children().Reused())
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})}
-	tried, err := e.Try(t.Context(), scenarios.Config{})
+	}).Inner()}
+	tried, err := e.Try(t.Context(), runner.Config{})
 	if err != nil || tried.Verdict != checkers.Violated {
 		t.Fatalf("got %v, %v; want a trial that fails", tried, err)
 	}

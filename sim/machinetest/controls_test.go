@@ -12,7 +12,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -32,7 +32,7 @@ type shelf struct {
 
 type shelfHandler func(s *shelf, out http.ResponseWriter, r *http.Request)
 
-func shelfService(calls web.Service, handler shelfHandler) *scenarios.Scenario {
+func shelfService(calls web.Service, handler shelfHandler) *runner.Scenario {
 	return scenarios.New("shelf", func(w *sim.World) scenarios.Setup {
 		s := &shelf{world: w}
 		w.Machine("api", func() {
@@ -43,7 +43,7 @@ func shelfService(calls web.Service, handler shelfHandler) *scenarios.Scenario {
 			})
 		})
 		return calls.Setup(w)
-	})
+	}).Inner()
 }
 
 func (s *shelf) add(r *http.Request) int {
@@ -64,14 +64,14 @@ func listing(list func(*shelf) []string) shelfHandler {
 
 func allNames(s *shelf) []string { return s.names }
 
-func runWithCrash(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+func runWithCrash(t *testing.T, s *runner.Scenario) *runner.Result {
 	t.Helper()
-	return mustRun(t, s, scenarios.Config{Seed: 1, Plan: crashOf(1, 2500*time.Millisecond)})
+	return mustRun(t, s, runner.Config{Seed: 1, Plan: crashOf(1, 2500*time.Millisecond)})
 }
 
-func mustEnd(t *testing.T, r *scenarios.Result, kind string, texts ...string) {
+func mustEnd(t *testing.T, r *runner.Result, kind string, texts ...string) {
 	t.Helper()
-	examined := friend.Of(r).Evidence()
+	examined := r.Evidence()
 	got := fmt.Sprint(r.Violations, r.Reason, examined.Summary(), examined.Unused())
 	if kindOf(r) != kind {
 		t.Errorf("got %s, want %s: %s", kindOf(r), kind, got)
@@ -107,7 +107,7 @@ func TestRaceWithoutFaultsIsALoss(t *testing.T) {
 		}
 		listing(allNames)(s, out, r)
 	}
-	mustEnd(t, mustRun(t, shelfService(putAndList, racy), scenarios.Config{Seed: 1, Plan: faults.Plan{}}), "lost creation")
+	mustEnd(t, mustRun(t, shelfService(putAndList, racy), runner.Config{Seed: 1, Plan: faults.Plan{}}), "lost creation")
 }
 
 func TestOwnFaultOfATestIsNoMistakeInItsSetup(t *testing.T) {
@@ -259,8 +259,8 @@ func TestThingThatIsReadCanBeDeleted(t *testing.T) {
 
 func TestOnlyThingsFromBeforeACrashShowDurability(t *testing.T) {
 	for at, want := range map[time.Duration]uint64{0: 0, 4999 * time.Millisecond: 20} {
-		r := mustRun(t, shelfService(putAndList, listing(allNames)), scenarios.Config{Seed: 1, Plan: crashOf(1, at)})
-		examined := friend.Of(r).Evidence()
+		r := mustRun(t, shelfService(putAndList, listing(allNames)), runner.Config{Seed: 1, Plan: crashOf(1, at)})
+		examined := r.Evidence()
 		if examined.Count(evidence.Outlived("crash")) != want {
 			t.Errorf("crash at %v: %s", at, examined.Summary())
 		}
@@ -272,7 +272,7 @@ func TestHuntSaysWhatItHasNotShownOfDurability(t *testing.T) {
 	stops := putAndList
 	stops.Survives = "stop"
 	for _, test := range []struct {
-		scenario *scenarios.Scenario
+		scenario *runner.Scenario
 		profile  string
 		verdict  checkers.Verdict
 		says     string
@@ -282,7 +282,7 @@ func TestHuntSaysWhatItHasNotShownOfDurability(t *testing.T) {
 		{shelfService(putAndList, listing(allNames)), "crash", checkers.Holds, "that things are saved on a disk"},
 		{shelfService(stops, listing(allNames)), "mix", checkers.Unknown, "World.MachineWith"},
 	} {
-		config := scenarios.Config{Parameters: map[string]string{"faults": test.profile}}
+		config := runner.Config{Parameters: map[string]string{"faults": test.profile}}
 		report, err := explore.Hunt{Scenario: test.scenario, Config: config, Seeds: 4, Workers: 1}.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)

@@ -10,9 +10,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -27,7 +29,7 @@ func readPlan(t *testing.T, entries ...string) faults.Plan {
 }
 
 // reactions has three servers, whose versions differ in what they do when they get SIGTERM.
-func reactions(profile string) *scenarios.Scenario {
+func reactions(profile string) *runner.Scenario {
 	return scenarios.New("reactions", func(w *sim.World) scenarios.Setup {
 		for _, name := range []string{"a", "b", "c"} {
 			w.Program(name, binary("term", "dies"), binary("term", "hangs"), binary("term", "fails"))
@@ -35,7 +37,7 @@ func reactions(profile string) *scenarios.Scenario {
 		recovered := false
 		w.At(7*time.Second, func() { recovered = w.Up(1) && w.Up(2) && w.Up(3) })
 		return scenarios.Setup{Faults: profile, Core: 3, Bound: 4 * time.Second, Done: func() bool { return recovered }}
-	})
+	}).Inner()
 }
 
 func TestPlansStopAndUpgradePrograms(t *testing.T) {
@@ -67,7 +69,7 @@ func TestPlansStopAndUpgradePrograms(t *testing.T) {
 			`{"at":"2s","for":"1s","fault":"stop","node":1,"grace":"1h"}`,
 		}, "1: signal: terminated, 1: hangs at 1.000, 1: signal: killed, 1: hangs at 5.400"},
 	} {
-		r, err := reactions("calm").Run(t.Context(), scenarios.Config{Plan: readPlan(t, test.plan...), Record: true})
+		r, err := reactions("calm").Run(t.Context(), runner.Config{Plan: readPlan(t, test.plan...), Record: true})
 		if err != nil || r.Verdict != checkers.Holds {
 			t.Fatalf("%s: got %v, %v", name, r, err)
 		}
@@ -88,14 +90,14 @@ func TestDeploymentsFailNoCorrectProgram(t *testing.T) {
 	for _, profile := range []string{"deploy", "chaos"} {
 		injected := make(map[string]int)
 		for _, seed := range slow.Seeds(12, 300) {
-			r, err := reactions(profile).Run(t.Context(), scenarios.Config{Seed: seed})
+			r, err := reactions(profile).Run(t.Context(), runner.Config{Seed: seed})
 			if err != nil || r.Verdict != checkers.Holds {
 				t.Fatalf("%s, seed %d: got %+v, %v", profile, seed, r, err)
 			}
 			for _, kind := range []string{"stop", "upgrade", "rollback"} {
 				injected[kind] += r.Injected[kind]
 			}
-			for _, s := range r.World.Situations() {
+			for _, s := range (*engine.World)(r.World).Situations() {
 				if s.Held != s.Asked {
 					t.Errorf("%s, seed %d: %+v", profile, seed, s)
 				}
@@ -113,8 +115,8 @@ func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 		w.Program("a", binary("term", "fails"), binary("term", "asserts"))
 		w.Program("b", binary("term", "fails"), binary("term", "fails"))
 		return scenarios.Setup{Faults: "deploy"}
-	})
-	config := scenarios.Config{Plan: readPlan(t,
+	}).Inner()
+	config := runner.Config{Plan: readPlan(t,
 		`{"at":"0.2s","for":"100ms","fault":"stop","node":2,"grace":"1s"}`,
 		`{"at":"1s","fault":"upgrade","nodes":[2,1],"version":1,"every":"1s","grace":"500ms","down":"10ms"}`,
 		`{"at":"4s","fault":"rollback","nodes":[1,2],"every":"100ms","grace":"50ms"}`)}
@@ -134,19 +136,19 @@ func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 
 func TestDeploymentsNeedProgramsAndVersions(t *testing.T) {
 	upgrade := readPlan(t, `{"at":"1s","fault":"upgrade","nodes":[1],"version":3,"every":"1s","grace":"1ms"}`)
-	_, err := reactions("calm").Run(t.Context(), scenarios.Config{Plan: upgrade})
+	_, err := reactions("calm").Run(t.Context(), runner.Config{Plan: upgrade})
 	contains(t, fmt.Sprint(err), "node 1 has no version 3: its last is 2")
 	r, err := scenarios.New("machine", func(w *sim.World) scenarios.Setup {
 		w.Machine("a", idle)
 		return scenarios.Setup{Faults: "deploy"}
-	}).Run(t.Context(), scenarios.Config{})
+	}).Inner().Run(t.Context(), runner.Config{})
 	if err != nil || r.Injected["crash"] == 0 {
 		t.Errorf("without programs: %v, %v, want crashes", r, err)
 	}
 	_, err = scenarios.New("machine", func(w *sim.World) scenarios.Setup {
 		w.MachineWith("a", idle, sim.Command{})
 		return scenarios.Setup{Faults: "deploy", Without: []string{"stop"}}
-	}).Run(t.Context(), scenarios.Config{})
+	}).Inner().Run(t.Context(), runner.Config{})
 	contains(t, fmt.Sprint(err), `"deploy" has no fault for this world`)
 }
 
@@ -156,8 +158,8 @@ func TestShrinkingSkipsNoVersion(t *testing.T) {
 	s := scenarios.New("upgrades", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("term", "fails"), binary("term", "fails"), binary("term", "asserts"))
 		return scenarios.Setup{Faults: "deploy"}
-	})
-	config := scenarios.Config{Plan: readPlan(t,
+	}).Inner()
+	config := runner.Config{Plan: readPlan(t,
 		`{"at":"1s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"500ms"}`,
 		`{"at":"2s","fault":"upgrade","nodes":[1],"version":2,"every":"1s","grace":"500ms"}`,
 		`{"at":"4s","for":"100ms","fault":"stop","node":1,"grace":"1s"}`)}

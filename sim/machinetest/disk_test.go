@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -120,10 +121,10 @@ func TestReportExplainsAKillAndAFailedWrite(t *testing.T) {
 		fileUsers["machine"](w, "serve")
 		w.At(3*time.Second, func() { w.Violate("test", "", "it ends here") })
 		return scenarios.Setup{}
-	})
+	}).Inner()
 	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"kill","nodes":[1]}`,
 		`{"at":"1.5s","fault":"writeerror","node":1,"rate":"100%"}`)
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	r, err := s.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

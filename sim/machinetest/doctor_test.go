@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -31,7 +32,7 @@ func TestDoctorNamesCausesOnMachines(t *testing.T) {
 			value := test.build()
 			w.Machine("machine", func() { os.WriteFile("/value", fmt.Appendf(nil, "%200d", value()), 0o666) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second}
-		})
+		}).Inner()
 		report, err := doctor.Examination{Scenario: scenario, Seeds: 1}.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)
@@ -47,12 +48,12 @@ func TestHashesDoNotDependOnWhereTheSourcesAre(t *testing.T) {
 		scenario := scenarios.New("prints", func(w *sim.World) scenarios.Setup {
 			w.Machine("machine", func() { fmt.Fprintln(os.Stderr, output) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second}
-		})
-		result, err := scenario.Run(t.Context(), scenarios.Config{})
+		}).Inner()
+		result, err := scenario.Run(t.Context(), runner.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		whole, err := doctor.Hash(t.Context(), scenario, scenarios.Config{})
+		whole, err := doctor.Hash(t.Context(), scenario, runner.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -47,7 +48,7 @@ func TestThingsMayExpireInARestThatNobodyHasAskedFor(t *testing.T) {
 }
 
 // expiring returns a service whose things last for some time, unless a job removes those from before a restart sooner.
-func expiring(lifetime, job time.Duration) *scenarios.Scenario {
+func expiring(lifetime, job time.Duration) *runner.Scenario {
 	return shelfService(putAndList, listing(func(s *shelf) []string {
 		switch now := s.world.Now(); {
 		case now > lifetime:
@@ -127,7 +128,7 @@ func TestExpiryExcusesNothingElse(t *testing.T) {
 	mustAdvise(t, r, "set Setup.Rest to a shorter time, or to -1")
 }
 
-func mustAdvise(t *testing.T, r *scenarios.Result, advice string) {
+func mustAdvise(t *testing.T, r *runner.Result, advice string) {
 	t.Helper()
 	e := explain.Run(r)
 	contains(t, strings.Join(e.Conclusions(), "\n"), advice)
@@ -224,7 +225,7 @@ func TestValueOfAStoreMayExpireInAnOutageButNotChange(t *testing.T) {
 			store := timedStore{w, new(string), test.late}
 			connect := func(*sim.Process) scenarios.Store { return store }
 			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register"), With: test.with}
-		})
+		}).Inner()
 		config := inStyle(outageStyle, 1)
 		config.Record = true
 		r := mustRun(t, s, config)
@@ -266,7 +267,7 @@ func TestLongNameMayBeRefusedButNotCutShort(t *testing.T) {
 
 func TestReadByIDShowsWhatHasBecomeOfALongName(t *testing.T) {
 	calls := web.Service{Create: putAndList.Create, Read: web.Request("GET", "http://api/{created}", "")}
-	service := func(keep func(long string) string) *scenarios.Scenario {
+	service := func(keep func(long string) string) *runner.Scenario {
 		return shelfService(calls, func(s *shelf, out http.ResponseWriter, r *http.Request) {
 			if r.Method == "PUT" {
 				id := s.add(r)
@@ -320,9 +321,9 @@ func TestFailureOfAMachineThatDoesNotRepeatIsReported(t *testing.T) {
 			select {}
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
+	}).Inner()
 	for range 2 { // the first run of a process is repeated for another reason than later ones
 		fails.Store(true)
-		mustEnd(t, mustRun(t, s, scenarios.Config{}), "unknown", "holds when it runs again", "the buffer is missing")
+		mustEnd(t, mustRun(t, s, runner.Config{}), "unknown", "holds when it runs again", "the buffer is missing")
 	}
 }

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -40,14 +42,14 @@ func needPeer() {
 }
 
 // threeMachines runs a worker that no client needs. Two other machines are a majority without it.
-func threeMachines(t *testing.T, worker, peer func(), profile string, config scenarios.Config) *scenarios.Result {
+func threeMachines(t *testing.T, worker, peer func(), profile string, config runner.Config) *runner.Result {
 	t.Helper()
 	result, err := scenarios.New("exits", func(w *sim.World) scenarios.Setup {
 		w.Machine("worker", worker)
 		w.Machine("peer", peer)
 		w.Machine("other", idle)
 		return scenarios.Setup{Faults: profile}
-	}).Run(t.Context(), config)
+	}).Inner().Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,7 +86,7 @@ func TestProgramThatKeepsExitingIsReportedWithItsOutput(t *testing.T) {
 		"wrong address":   {needPeer, idle, nil, "connection refused"},
 		"after a crash":   {locks, idle, crash, "/tmp/lock: file exists"},
 	} {
-		found := threeMachines(t, test.worker, test.peer, "calm", scenarios.Config{Plan: test.plan}).Violations
+		found := threeMachines(t, test.worker, test.peer, "calm", runner.Config{Plan: test.plan}).Violations
 		if len(found) != 1 || found[0].Checker != "liveness" || !strings.Contains(found[0].Message, "worker keeps exiting") ||
 			!strings.Contains(found[0].Message, test.want) {
 			t.Errorf("%s: got %v, want a violation of liveness with %q", name, found, test.want)
@@ -122,7 +124,7 @@ func TestProgramsThatEndOrStartLateHold(t *testing.T) {
 	} {
 		for seed := range uint64(60) {
 			profile := []string{"swarm", "chaos", "crash", "disk"}[seed%4]
-			result := threeMachines(t, programs[0], programs[1], profile, scenarios.Config{Seed: seed})
+			result := threeMachines(t, programs[0], programs[1], profile, runner.Config{Seed: seed})
 			if result.Verdict != checkers.Holds {
 				t.Errorf("%s, seed %d: %v: %v", name, seed, result.Verdict, result.Violations)
 			}
@@ -153,7 +155,7 @@ func TestMachinesAreRefusedInABubble(t *testing.T) {
 		_, err := scenarios.New("bubble", func(w *sim.World) scenarios.Setup {
 			w.Machine("inside", idle)
 			return scenarios.Setup{}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		if want := "can't run in a bubble"; err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got the error %v, want %q", err, want)
 		}
@@ -163,7 +165,7 @@ func TestMachinesAreRefusedInABubble(t *testing.T) {
 func TestProgramThatGivesUpAfterTheRunIsFound(t *testing.T) {
 	for seed := range uint64(40) {
 		patient := func() { time.Sleep(10 * time.Second); log.Fatal("no database") }
-		if found := threeMachines(t, patient, idle, "calm", scenarios.Config{Seed: seed}).Violations; len(found) > 0 {
+		if found := threeMachines(t, patient, idle, "calm", runner.Config{Seed: seed}).Violations; len(found) > 0 {
 			return
 		}
 	}
@@ -205,12 +207,12 @@ func TestExcusedExitsHoldAndAreRecorded(t *testing.T) {
 	} {
 		result, err := scenarios.New("exits", func(w *sim.World) scenarios.Setup {
 			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		if err != nil || result.Verdict != checkers.Holds {
 			t.Fatalf("%s: %v, %+v", name, err, result)
 		}
-		situations := result.World.Situations()
-		if slices.Contains(situations, sim.Situation{Name: "m stays up", Asked: 1}) != test.recorded {
+		situations := (*engine.World)(result.World).Situations()
+		if slices.Contains(situations, engine.Situation{Name: "m stays up", Asked: 1}) != test.recorded {
 			t.Errorf("%s: situations %v", name, situations)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -139,7 +140,7 @@ func TestRepeatedRequestIsFoundAndExplained(t *testing.T) {
 				}
 			})
 			return scenarios.Setup{Faults: "connection", Without: faults.KindsExcept("reset"), Span: time.Second}
-		})
+		}).Inner()
 		shrunk := huntAndShrink(t, s, 100)
 		if text := explain.Run(shrunk).String(); len(shrunk.Plan) != 1 ||
 			!strings.Contains(text, "does not receive 2 bytes from port 7000 of server: their connection is reset") {
@@ -149,10 +150,10 @@ func TestRepeatedRequestIsFoundAndExplained(t *testing.T) {
 }
 
 // huntAndShrink returns the recorded smallest run of the first failure.
-func huntAndShrink(t *testing.T, s *scenarios.Scenario, seeds uint64) *scenarios.Result {
+func huntAndShrink(t *testing.T, s *runner.Scenario, seeds uint64) *runner.Result {
 	t.Helper()
 	for seed := range seeds {
-		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: 60}.Run(t.Context(), scenarios.Config{Seed: seed})
+		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: 60}.Run(t.Context(), runner.Config{Seed: seed})
 		if errors.Is(err, shrinker.ErrNothing) {
 			continue
 		}
@@ -177,7 +178,7 @@ func TestPauseAtARareSiteIsOneChoice(t *testing.T) {
 			return scenarios.Setup{
 				Faults: "clock", Without: faults.KindsExcept("preempt"), With: []string{"preempt"}, Span: 2 * time.Second,
 			}
-		})
+		}).Inner()
 		shrunk := huntAndShrink(t, s, 1000)
 		if o := shrunk.Config.Overrides; len(o) != 1 || o[0].Domain != "rare pause" || len(shrunk.Plan) != 1 {
 			t.Fatalf("got the choices %v and the plan %v", o, shrunk.Plan)
@@ -219,12 +220,12 @@ func TestQuestionsAboutSitesChangeNothing(t *testing.T) {
 				c.Sleep(time.Millisecond)
 				c.Run(func() { ask(dial()); ask(dial()) })
 			}}}
-		})
+		}).Inner()
 		plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
 		few, all := &sitesOnly{salted: true}, &sitesOnly{}
 		var hashes []sim.Hash
 		for _, source := range []*sitesOnly{few, all} {
-			r, err := s.Run(t.Context(), scenarios.Config{Source: source, Plan: plan})
+			r, err := s.Run(t.Context(), runner.Config{Source: source, Plan: plan})
 			if err != nil || r.Verdict != checkers.Holds || len(r.NotInjected()) != 1 {
 				t.Fatalf("got %+v, error %v", r, err)
 			}
@@ -248,12 +249,12 @@ func TestBusyRunWithoutProgressEndsEarly(t *testing.T) {
 			p.Sleep(sim.MaxTime)
 		})
 		return scenarios.Setup{Faults: "calm", Span: time.Millisecond, Bound: 1500 * time.Millisecond}
-	})
-	r, err := s.Run(t.Context(), scenarios.Config{})
+	}).Inner()
+	r, err := s.Run(t.Context(), runner.Config{})
 	if err != nil || r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "seems to loop") {
 		t.Fatalf("got %+v, error %v", r, err)
 	}
-	whole, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}})
+	whole, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}})
 	if err != nil || whole.Verdict != checkers.Violated || whole.Simulated <= r.Simulated {
 		t.Errorf("with a plan: got %+v, error %v", whole, err)
 	}
@@ -277,8 +278,8 @@ func TestReplicasAreAskedUntilTheyHaveCaughtUp(t *testing.T) {
 				return position, value, err
 			}
 			return scenarios.Setup{Faults: "calm", Span: time.Second, CatchUp: []*scenarios.Replicas{counter}}
-		})
-		r, err := s.Run(t.Context(), scenarios.Config{})
+		}).Inner()
+		r, err := s.Run(t.Context(), runner.Config{})
 		if err != nil || r.Verdict != checkers.Holds || r.Simulated.Truncate(100*time.Millisecond) != 1200*time.Millisecond {
 			t.Errorf("got %+v, error %v; want it to hold after three answers", r, err)
 		}

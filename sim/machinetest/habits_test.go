@@ -16,7 +16,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -31,14 +32,14 @@ func crashOf(node sim.NodeID, at time.Duration) faults.Plan {
 	return faults.Plan{{At: at, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{node}}}}
 }
 
-func runWorld(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) *scenarios.Result {
+func runWorld(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) *runner.Result {
 	t.Helper()
-	return mustRun(t, scenarios.New("habits", build), scenarios.Config{Seed: 1, Plan: plan})
+	return mustRun(t, scenarios.New("habits", build).Inner(), runner.Config{Seed: 1, Plan: plan})
 }
 
-func mustKeep(t *testing.T, r *scenarios.Result, atLeast uint64) {
+func mustKeep(t *testing.T, r *runner.Result, atLeast uint64) {
 	t.Helper()
-	if all := friend.Of(r).Evidence(); r.Verdict != checkers.Holds || all.Count(evidence.Kept) < atLeast {
+	if all := r.Evidence(); r.Verdict != checkers.Holds || all.Count(evidence.Kept) < atLeast {
 		t.Errorf("got %v, %s", r.Violations, all.Summary())
 	}
 }
@@ -115,7 +116,7 @@ func TestAnswerThatEchoesTheNameIsAMistake(t *testing.T) {
 }
 
 func TestLoginPageIsNoAcknowledgement(t *testing.T) {
-	withLanding := func(landing string) *scenarios.Result {
+	withLanding := func(landing string) *runner.Result {
 		return runWorld(t, crashOf(1, 2*time.Second), func(w *sim.World) scenarios.Setup {
 			things := ""
 			w.Machine("api", func() {
@@ -199,7 +200,7 @@ func TestServiceMayTakeItsWholeGracePeriod(t *testing.T) {
 			s.Survives = "stop"
 			return s.Setup(w)
 		})
-		if endings := r.World.Endings(1); kindOf(r) != test.end || len(endings) != 1 || endings[0].How != test.ending {
+		if endings := host.Of(r.World).Endings(1); kindOf(r) != test.end || len(endings) != 1 || endings[0].How != test.ending {
 			t.Errorf("%+v: got %s, %v, %+v", test, kindOf(r), r.Violations, endings)
 		}
 	}

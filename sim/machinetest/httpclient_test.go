@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -175,8 +176,8 @@ func probeClient(t *testing.T, client, scheme string, use func(*clientProbe)) []
 			})
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})
-	r := mustRun(t, s, scenarios.Config{})
+	}).Inner()
+	r := mustRun(t, s, runner.Config{})
 	if r.Verdict != checkers.Holds || len(c.seen) == 0 {
 		t.Errorf("%s: %v, %v, after %q", client, r.Verdict, r.Violations, c.seen)
 	}
@@ -330,8 +331,8 @@ func TestClientRecoversFromADeadConnection(t *testing.T) {
 				}
 			})
 			return scenarios.Setup{}
-		})
-		mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"500ms","fault":"blackhole","node":1,"when":"receives","times":1}`)})
+		}).Inner()
+		mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"500ms","fault":"blackhole","node":1,"when":"receives","times":1}`)})
 		if fmt.Sprint(answered) != "[true false true]" {
 			t.Errorf("%s: answered: %v", scheme, answered)
 		}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -20,14 +21,14 @@ func TestHuntDoesNotDependOnWorkerProcesses(t *testing.T) {
 	scenario := scenarios.New("idle", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", unsynced)
 		return scenarios.Setup{Span: 2 * time.Second, Faults: "crash"}
-	})
+	}).Inner()
 	if executor.Served() == "idle" {
 		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
-	for _, h := range []explore.Hunt{{Config: scenarios.Config{Plan: faults.Plan{}}}, {Strategy: "guided"}} {
+	for _, h := range []explore.Hunt{{Config: runner.Config{Plan: faults.Plan{}}}, {Strategy: "guided"}} {
 		h.Scenario, h.Seeds, h.Workers = scenario, 60, 1
 		alone, err := h.Run(t.Context())
 		if err != nil {

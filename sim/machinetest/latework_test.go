@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -59,7 +59,7 @@ func untilNextMinute() time.Duration {
 
 func aboutHalfAMinute() time.Duration { return 20*time.Second + rand.N(20*time.Second) }
 
-func (o slowOutbox) scenario() *scenarios.Scenario {
+func (o slowOutbox) scenario() *runner.Scenario {
 	return scenarios.New("outbox", func(w *sim.World) scenarios.Setup {
 		w.Machine("shop", o.serve)
 		var mails []string
@@ -80,7 +80,7 @@ func (o slowOutbox) scenario() *scenarios.Scenario {
 			o.change(&setup)
 		}
 		return setup
-	})
+	}).Inner()
 }
 
 func (o slowOutbox) serve() {
@@ -132,16 +132,16 @@ func posted(url string) bool {
 }
 
 // watching returns a run of the default search that looks for late work.
-func watching(seed uint64) scenarios.Config {
+func watching(seed uint64) runner.Config {
 	key := choice.Key{Domain: "plan", Subject: "late work"}
-	return scenarios.Config{Seed: seed, Mixed: true, Overrides: []choice.Override{{Key: key, Value: 1}}}
+	return runner.Config{Seed: seed, Mixed: true, Overrides: []choice.Override{{Key: key, Value: 1}}}
 }
 
 func isWaiting(e faults.Entry) bool { return e.Waits() > 0 }
 
-func searchService(t *testing.T, s *scenarios.Scenario, seeds uint64) *explore.Report {
+func searchService(t *testing.T, s *runner.Scenario, seeds uint64) *explore.Report {
 	t.Helper()
-	report, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mixed: true}, Seeds: seeds, Workers: 1}.Run(t.Context())
+	report, err := explore.Hunt{Scenario: s, Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -182,7 +182,7 @@ func TestLateWorkOnTheDiskMeetsAFault(t *testing.T) {
 		})
 		client := func(c *scenarios.Client) { c.Run(func() { posted("http://store/") }) }
 		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Client: client}, Ready: func(*sim.Process) error { return nil }}
-	})
+	}).Inner()
 	for seed := range uint64(20) {
 		r := mustRun(t, s, watching(seed))
 		if slices.ContainsFunc(r.Plan, isWaiting) && !slices.ContainsFunc(r.NotInjected(), isWaiting) {
@@ -253,8 +253,8 @@ func TestFaultWaitsUntilItHasStruck(t *testing.T) {
 		{`"fault":"api","node":2,"then":"503","times":1,"waits":"5m"`, 120 * time.Second, 125 * time.Second, true},
 	} {
 		o := slowOutbox{schedule: onTicker(time.Minute), heartbeat: time.Second}
-		r := mustRun(t, o.scenario(), scenarios.Config{Plan: readPlan(t, `{"at":"4s",`+test.fault+`}`)})
-		end, struck := friend.Of(r).Span(), len(r.NotInjected()) == 0
+		r := mustRun(t, o.scenario(), runner.Config{Plan: readPlan(t, `{"at":"4s",`+test.fault+`}`)})
+		end, struck := r.Span(), len(r.NotInjected()) == 0
 		if end < test.from || end > test.to || struck != test.strikes {
 			t.Errorf("%v: the faults end at %v, and it has struck: %t", r.Plan, end, struck)
 		}
@@ -264,7 +264,7 @@ func TestFaultWaitsUntilItHasStruck(t *testing.T) {
 func TestLateFaultsNeedAnOpenSetup(t *testing.T) {
 	type run struct {
 		*scenarios.Setup
-		*scenarios.Config
+		*runner.Config
 	}
 	for name, change := range map[string]func(run){
 		"":          func(run) {},
@@ -274,7 +274,7 @@ func TestLateFaultsNeedAnOpenSetup(t *testing.T) {
 		"its kinds": func(r run) { r.Without = append(r.Without, "crash", "kill", "reset", "api", "diskfull") },
 		"profile":   func(r run) { r.Faults = "crash" },
 	} {
-		o := slowOutbox{schedule: onTicker(10 * time.Second), change: func(s *scenarios.Setup) { change(run{s, new(scenarios.Config)}) }}
+		o := slowOutbox{schedule: onTicker(10 * time.Second), change: func(s *scenarios.Setup) { change(run{s, new(runner.Config)}) }}
 		hasWaited := false
 		for seed := range uint64(5) {
 			config := watching(seed)
@@ -292,7 +292,7 @@ func TestWorkOutOfReachIsReported(t *testing.T) {
 		return func(s *scenarios.Setup) { s.Span = length }
 	}
 	for name, test := range map[string]struct {
-		scenario *scenarios.Scenario
+		scenario *runner.Scenario
 		reported bool
 	}{
 		"reached":    {slowOutbox{schedule: onTicker(30 * time.Second)}.scenario(), false},
@@ -311,8 +311,8 @@ func TestWorkOutOfReachIsReported(t *testing.T) {
 func TestWaitHasABudget(t *testing.T) {
 	o := slowOutbox{schedule: onTicker(time.Second), heartbeat: 10 * time.Millisecond}
 	const never = `{"at":"4s","fault":"place","node":1,"operation":"rename","times":1,"then":"kill","lasts":"1ms","waits":"5m"}`
-	r := mustRun(t, o.scenario(), scenarios.Config{Plan: readPlan(t, never)})
-	end := friend.Of(r).Span()
+	r := mustRun(t, o.scenario(), runner.Config{Plan: readPlan(t, never)})
+	end := r.Span()
 	if end < 10*time.Second || end > 2*time.Minute {
 		t.Errorf("the faults end at %v, after %d events", end, r.Counts.Events)
 	}
@@ -323,7 +323,7 @@ func TestDelayedRetryMeetsAFault(t *testing.T) {
 	for seed := range uint64(60) {
 		r := mustRun(t, s, watching(seed))
 		hasStruck := slices.ContainsFunc(r.Plan, isWaiting) && !slices.ContainsFunc(r.NotInjected(), isWaiting)
-		if hasStruck && friend.Of(r).Span() > 45*time.Second {
+		if hasStruck && r.Span() > 45*time.Second {
 			return
 		}
 	}
@@ -331,7 +331,7 @@ func TestDelayedRetryMeetsAFault(t *testing.T) {
 }
 
 // sweptNotes forgets all its notes at a period, and leaves a file when it does.
-func sweptNotes(period time.Duration) *scenarios.Scenario {
+func sweptNotes(period time.Duration) *runner.Scenario {
 	return scenarios.New("swept", func(w *sim.World) scenarios.Setup {
 		var texts []string
 		w.Machine("notes", func() {
@@ -348,7 +348,7 @@ func sweptNotes(period time.Duration) *scenarios.Scenario {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
+	}).Inner()
 }
 
 func TestExpiryWhileAFaultWaitsIsNoLoss(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -198,7 +199,7 @@ func TestReportsHaveTheLastOutput(t *testing.T) {
 			})
 			w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second, Bound: 1100 * time.Millisecond}
-		}).Run(t.Context(), scenarios.Config{Record: true})
+		}).Inner().Run(t.Context(), runner.Config{Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -93,7 +94,7 @@ func TestWrongArgumentIsAnErrorOfTheSetup(t *testing.T) {
 			w.Machine("api", func() {})
 			build(w)
 			return scenarios.Setup{}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		contains(t, fmt.Sprint(err), "the set-up is wrong: "+want, "lists_test.go:")
 	}
 }

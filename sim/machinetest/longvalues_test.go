@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -27,11 +28,11 @@ type nameLog struct {
 	page    int // the most names that it lists, unless it is 0
 }
 
-func (l nameLog) scenario() *scenarios.Scenario {
+func (l nameLog) scenario() *runner.Scenario {
 	return scenarios.New("log", func(w *sim.World) scenarios.Setup {
 		w.Machine("notes", l.serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
+	}).Inner()
 }
 
 func exitOn(err error) {
@@ -159,7 +160,7 @@ func TestStoresGetLongValuesUnlessExcluded(t *testing.T) {
 			w.Machine("notes", nameLog{}.serve)
 			connect := func(*sim.Process) scenarios.Store { return &lengths }
 			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Without: []string{without}}
-		})
+		}).Inner()
 		mustRun(t, s, inStyle(shortWritesStyle, 1))
 		if (slices.Max(lengths) > 200) != long {
 			t.Errorf("without %s: the longest value has %d bytes", without, slices.Max(lengths))

@@ -176,7 +176,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 			w.Machine("kv", f.serve)
 			test.make(f)
 			return f.Setup
-		})}
+		}).Inner()}
 		report, err := hunt.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)

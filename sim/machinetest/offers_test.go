@@ -10,11 +10,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/buggify"
@@ -23,7 +23,7 @@ import (
 const doneButFailed = "Append is done, but reported as failed"
 
 // appendsAgain is a service that repeats an append to its fake store after an error, with or without looking first.
-func appendsAgain(looks bool, without ...string) *scenarios.Scenario {
+func appendsAgain(looks bool, without ...string) *runner.Scenario {
 	return scenarios.New("offers", func(w *sim.World) scenarios.Setup {
 		var names []string
 		add := func(name string) (ok bool) {
@@ -47,14 +47,14 @@ func appendsAgain(looks bool, without ...string) *scenarios.Scenario {
 		setup := promise.Setup(w)
 		setup.Without = append(setup.Without, without...)
 		return setup
-	})
+	}).Inner()
 }
 
 func TestOfferedFaultIsDrawnShrunkSavedAndNamed(t *testing.T) {
 	s := appendsAgain(false)
-	var failed *scenarios.Result
+	var failed *runner.Result
 	for seed := uint64(0); seed < 20 && failed == nil; seed++ {
-		r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true})
+		r := mustRun(t, s, runner.Config{Seed: seed, Mixed: true})
 		if r.Verdict == checkers.Violated {
 			failed = r
 		}
@@ -84,11 +84,11 @@ func TestOfferedFaultIsDrawnShrunkSavedAndNamed(t *testing.T) {
 }
 
 func TestPassCountsOfferedFaults(t *testing.T) {
-	sum := func(s *scenarios.Scenario) (all evidence.Evidence) {
+	sum := func(s *runner.Scenario) (all evidence.Evidence) {
 		for seed := range uint64(10) {
-			r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true})
+			r := mustRun(t, s, runner.Config{Seed: seed, Mixed: true})
 			mustEnd(t, r, "holds")
-			all.Add(new(friend.Of(r).Evidence()))
+			all.Add(new(r.Evidence()))
 		}
 		return all
 	}
@@ -104,9 +104,9 @@ func TestProgramOffersFaultsToo(t *testing.T) {
 	s := scenarios.New("program", func(w *sim.World) scenarios.Setup {
 		w.Program("a", sim.Command{Package: "./testdata/offers"})
 		return scenarios.Setup{}
-	})
-	r := mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"0s","fault":"buggify","name":"a/b c","rate":"100%"}`)})
-	examined := friend.Of(r).Evidence()
+	}).Inner()
+	r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"0s","fault":"buggify","name":"a/b c","rate":"100%"}`)})
+	examined := r.Evidence()
 	got := examined.FaultSummary()
 	if got != `"a/b c" 1` || len(examined.NeverTaken()) != 1 {
 		t.Errorf("got %s, and never %v", got, examined.NeverTaken())

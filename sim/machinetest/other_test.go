@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -20,7 +21,7 @@ func TestMachinesAreRefusedWhereTheyCannotRun(t *testing.T) {
 		_, err := scenarios.New(name, func(w *sim.World) scenarios.Setup {
 			add(w)
 			return scenarios.Setup{Faults: "calm"}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		want := "need Linux on amd64 or arm64, and this is " + runtime.GOOS + "/" + runtime.GOARCH
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "simtest -container") {
 			t.Errorf("%s: got the error %v, want %q and a command for a container", name, err, want)

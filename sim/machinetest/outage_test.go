@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -30,16 +30,16 @@ const (
 )
 
 // inStyle returns a run of the default search that has a style.
-func inStyle(style, seed uint64) scenarios.Config {
+func inStyle(style, seed uint64) runner.Config {
 	key := choice.Key{Domain: "plan", Subject: "setup style"}
-	return scenarios.Config{Seed: seed, Mixed: true, Overrides: []choice.Override{{Key: key, Value: style}}}
+	return runner.Config{Seed: seed, Mixed: true, Overrides: []choice.Override{{Key: key, Value: style}}}
 }
 
 func hasKind(plan faults.Plan, kind string) bool {
 	return slices.ContainsFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == kind })
 }
 
-func mustReplay(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) {
+func mustReplay(t *testing.T, s *runner.Scenario, r *runner.Result) {
 	t.Helper()
 	again := mustRun(t, s, store.NewRepro(r).Config())
 	if again.Hash != r.Hash || kindOf(again) != kindOf(r) {
@@ -65,7 +65,7 @@ func givesUp(failures int) time.Duration {
 
 func quadruples(failures int) time.Duration { return time.Second << (2 * failures) }
 
-func (d dependent) scenario() *scenarios.Scenario {
+func (d dependent) scenario() *runner.Scenario {
 	return scenarios.New("dependent", func(w *sim.World) scenarios.Setup {
 		healthy := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 		if d.api {
@@ -86,7 +86,7 @@ func (d dependent) scenario() *scenarios.Scenario {
 			d.change(&setup)
 		}
 		return setup
-	})
+	}).Inner()
 }
 
 func (d dependent) serve(texts *[]string) {
@@ -117,9 +117,9 @@ func (d dependent) serve(texts *[]string) {
 	})))
 }
 
-func outageOfBackend(t *testing.T, kind string) scenarios.Config {
+func outageOfBackend(t *testing.T, kind string) runner.Config {
 	const entry = `{"at":"2s","for":"2m","fault":"outage","node":1,"then":%q,"events":10000}`
-	return scenarios.Config{Seed: 1, Plan: readPlan(t, fmt.Sprintf(entry, kind))}
+	return runner.Config{Seed: 1, Plan: readPlan(t, fmt.Sprintf(entry, kind))}
 }
 
 func TestOutageTellsGivingUpFromBackoff(t *testing.T) {
@@ -159,7 +159,7 @@ func TestCostlyOutageIsCutShort(t *testing.T) {
 		"busy retries": {pause: func(failures int) time.Duration { return time.Second >> min(10*failures, 10) }},
 	} {
 		r := mustRun(t, d.scenario(), outageOfBackend(t, "kill"))
-		end := friend.Of(r).Span()
+		end := r.Span()
 		if r.Verdict != checkers.Holds || end > 100*time.Second || r.Counts.Events > 50_000 {
 			t.Errorf("%s: got %s %v, with faults until %v and %d events", name, r.Verdict, r.Violations, end, r.Counts.Events)
 		}
@@ -169,7 +169,7 @@ func TestCostlyOutageIsCutShort(t *testing.T) {
 func TestOutageNeedsAnOpenSetup(t *testing.T) {
 	type run struct {
 		*scenarios.Setup
-		*scenarios.Config
+		*runner.Config
 	}
 	for name, change := range map[string]func(run){
 		"":          func(run) {},
@@ -183,7 +183,7 @@ func TestOutageNeedsAnOpenSetup(t *testing.T) {
 	} {
 		config := inStyle(outageStyle, 1)
 		change(run{new(scenarios.Setup), &config})
-		d := dependent{pause: quadruples, change: func(s *scenarios.Setup) { change(run{s, new(scenarios.Config)}) }}
+		d := dependent{pause: quadruples, change: func(s *scenarios.Setup) { change(run{s, new(runner.Config)}) }}
 		r := mustRun(t, d.scenario(), config)
 		if hasKind(r.Plan, "outage") != (name == "") {
 			t.Errorf("%q: got the plan %v", name, r.Plan)
@@ -201,7 +201,7 @@ func TestExpiryDuringAnOutageIsNoLoss(t *testing.T) {
 		if r.Verdict != checkers.Holds {
 			t.Errorf("seed %d: %v %s", seed, r.Violations, r.Reason)
 		}
-		omitted = append(omitted, friend.Of(r).Evidence().Omissions...)
+		omitted = append(omitted, r.Evidence().Omissions...)
 	}
 	contains(t, fmt.Sprint(omitted), `add "outage" to Setup.With`)
 }

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -27,7 +27,7 @@ func verdictOf(t *testing.T, plan faults.Plan, build func(w *sim.World)) string 
 	result, err := scenarios.New("outcome", func(w *sim.World) scenarios.Setup {
 		build(w)
 		return scenarios.Setup{Faults: "calm", Bound: 3 * time.Second}
-	}).Run(t.Context(), scenarios.Config{Plan: append(faults.Plan{}, plan...)})
+	}).Inner().Run(t.Context(), runner.Config{Plan: append(faults.Plan{}, plan...)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func verdictOf(t *testing.T, plan faults.Plan, build func(w *sim.World)) string 
 	for _, v := range result.Violations {
 		text += v.Checker + ": " + v.Message + "\n"
 	}
-	shown := friend.Of(result).Evidence()
+	shown := result.Evidence()
 	return text + strings.Join(append([]string{shown.Summary()}, judge.FactsOf(result).NotTested()...), "\n")
 }
 
@@ -128,7 +128,7 @@ func TestPanicUnderPackageSyncIsNamedAfterItsFunction(t *testing.T) {
 		r := mustRun(t, scenarios.New(name, func(w *sim.World) scenarios.Setup {
 			w.Machine("a", main)
 			return scenarios.Setup{Faults: "calm"}
-		}), scenarios.Config{})
+		}).Inner(), runner.Config{})
 		matches(t, name, kindOf(r), `machinetest\.giveUp$`)
 	}
 }

@@ -11,13 +11,14 @@ import (
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
 func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
-	server := func(works bool) *scenarios.Scenario {
+	server := func(works bool) *runner.Scenario {
 		return scenarios.New("server", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
@@ -25,9 +26,9 @@ func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		})
+		}).Inner()
 	}
-	repro := store.NewRepro(mustRun(t, server(false), scenarios.Config{Plan: faults.Plan{}}))
+	repro := store.NewRepro(mustRun(t, server(false), runner.Config{Plan: faults.Plan{}}))
 	saved := repro.Versions
 	if saved.Platform != origin.Platform() || saved.Sources == "" || repro.Version != store.ReproVersion {
 		t.Fatalf("got version %d and %+v, want the latest version with the platform and the sources", repro.Version, saved)

@@ -15,9 +15,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim/faults"
 )
@@ -86,7 +85,7 @@ var (
 	threeEntries = web.Request("PUT", "http://api/{name.0},{name.1},{name.2}", "")
 )
 
-func ledgerService(bug string, promise web.Service) *scenarios.Scenario {
+func ledgerService(bug string, promise web.Service) *runner.Scenario {
 	// With this header net/http repeats a request by itself, so a refusal may not be the answer to the first one.
 	promise.Create = web.Request("PUT", "http://api/{name}", "", "Idempotency-Key: {name}")
 	if promise.Read == nil {
@@ -114,7 +113,7 @@ func TestBrokenPromisesAreFound(t *testing.T) {
 	} {
 		t.Run(test.bug, func(t *testing.T) {
 			s := ledgerService(test.bug, test.promise)
-			config := scenarios.Config{Plan: crashOf(1, 2500*time.Millisecond)}
+			config := runner.Config{Plan: crashOf(1, 2500*time.Millisecond)}
 			r := mustRun(t, s, config)
 			for config.Seed = 1; config.Seed < 30 && r.Verdict == checkers.Holds; config.Seed++ {
 				r = mustRun(t, s, config)
@@ -132,11 +131,11 @@ func TestKeptPromisesHold(t *testing.T) {
 	for _, promise := range []web.Service{listed, byID} {
 		var examined evidence.Evidence
 		for _, seed := range slow.Seeds(10, 1000) {
-			r := mustRun(t, ledgerService("", promise), scenarios.Config{Seed: seed, Mixed: true})
+			r := mustRun(t, ledgerService("", promise), runner.Config{Seed: seed, Mixed: true})
 			if r.Verdict != checkers.Holds {
 				t.Errorf("seed %d: %v %s", seed, r.Violations, r.Reason)
 			}
-			examined.Add(new(friend.Of(r).Evidence()))
+			examined.Add(new(r.Evidence()))
 		}
 		if len(examined.Lacking()) > 0 {
 			t.Errorf("not examined: %v", examined.Lacking())
@@ -159,7 +158,7 @@ func TestRefusalOfARequestThatWasSentTwiceProvesNothing(t *testing.T) {
 			panic(http.ErrAbortHandler)
 		}
 	}
-	mustEnd(t, mustRun(t, shelfService(calls, handler), scenarios.Config{Seed: 1, Plan: faults.Plan{}}), "holds")
+	mustEnd(t, mustRun(t, shelfService(calls, handler), runner.Config{Seed: 1, Plan: faults.Plan{}}), "holds")
 	if conflicts == 0 {
 		t.Error("net/http has not repeated the request")
 	}

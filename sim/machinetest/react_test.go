@@ -10,8 +10,10 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -21,7 +23,7 @@ import (
 
 // compactingLog returns a service that rewrites its log once. With the bug it removes the old one before it renames the
 // new one, which takes no time, so no timed fault comes between the two.
-func compactingLog(bug bool) *scenarios.Scenario {
+func compactingLog(bug bool) *runner.Scenario {
 	serve := func() {
 		file, names := nameLog{}.open()
 		var mu sync.Mutex
@@ -42,7 +44,7 @@ func compactingLog(bug bool) *scenarios.Scenario {
 	return scenarios.New("compaction", func(w *sim.World) scenarios.Setup {
 		w.Machine("notes", serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
+	}).Inner()
 }
 
 func appendNames(file *os.File, names ...string) {
@@ -68,7 +70,7 @@ func compact(names []string, removesFirst bool) *os.File {
 }
 
 // reacting returns a run of the default search whose faults react.
-func reacting(seed uint64) scenarios.Config {
+func reacting(seed uint64) runner.Config {
 	config := inStyle(0, seed)
 	config.Overrides = append(config.Overrides,
 		choice.Override{Key: choice.Key{Domain: "plan", Subject: "restarts"}},
@@ -82,7 +84,7 @@ func TestReactionFindsABugAtARareLocation(t *testing.T) {
 	for seed := range uint64(200) {
 		r := mustRun(t, s, reacting(seed))
 		if kindOf(r) == "lost creation" {
-			contains(t, friend.Of(r).PlainPlan().String(), "in machinetest.compact")
+			contains(t, r.PlainPlan().String(), "in machinetest.compact")
 			mustReplay(t, s, r)
 			return
 		}
@@ -91,14 +93,14 @@ func TestReactionFindsABugAtARareLocation(t *testing.T) {
 }
 
 func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
-	for _, s := range []*scenarios.Scenario{compactingLog(false), notesService("synced", web.Service{})} {
+	for _, s := range []*runner.Scenario{compactingLog(false), notesService("synced", web.Service{})} {
 		for _, seed := range slow.Seeds(4, 150) {
 			r := mustRun(t, s, reacting(seed))
 			if r.Verdict != checkers.Holds {
 				t.Errorf("%s, seed %d: %v %s", s.ID, seed, r.Violations, r.Reason)
 			}
-			plain := mustRun(t, s, scenarios.Config{Seed: seed, Plan: friend.Of(r).PlainPlan()})
-			got, want := fmt.Sprint(plain.World.Endings(1), plain.Answered), fmt.Sprint(r.World.Endings(1), r.Answered)
+			plain := mustRun(t, s, runner.Config{Seed: seed, Plan: r.PlainPlan()})
+			got, want := fmt.Sprint(host.Of(plain.World).Endings(1), plain.Answered), fmt.Sprint(host.Of(r.World).Endings(1), r.Answered)
 			if got != want {
 				t.Errorf("%s, seed %d: the plain plan has the endings and answers %s, want %s", s.ID, seed, got, want)
 			}
@@ -108,13 +110,13 @@ func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
 
 func TestNoFaultAimsAtTheDiskOfAStockServer(t *testing.T) {
 	s := scenarios.New("stock", func(w *sim.World) scenarios.Setup {
-		friend.Of(w).SetStock(w.Machine("notes", nameLog{bug: "keeps a torn write"}.serve))
+		host.Of((*engine.World)(w)).SetStock(w.Machine("notes", nameLog{bug: "keeps a torn write"}.serve))
 		w.Machine("other", nameLog{}.serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
+	}).Inner()
 	for seed := range uint64(4) {
-		for _, config := range []scenarios.Config{reacting(seed), inStyle(tornWritesStyle, seed)} {
-			for _, e := range friend.Of(mustRun(t, s, config)).PlainPlan() {
+		for _, config := range []runner.Config{reacting(seed), inStyle(tornWritesStyle, seed)} {
+			for _, e := range mustRun(t, s, config).PlainPlan() {
 				if place, ok := e.Fault.(faults.Place); ok && place.Node == 1 {
 					t.Errorf("seed %d has the fault %v", seed, e)
 				}

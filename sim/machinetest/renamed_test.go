@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/choicelog"
-	"seedbed.example/sim/choice"
-
 	"seedbed.example/checkers"
+	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
@@ -26,7 +26,7 @@ func saveBalance() error   { return os.WriteFile("/balance", []byte("1"), 0o644)
 func persist() error       { return os.WriteFile("/balance", []byte("1"), 0o644) }
 
 func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
-	bank := func(save func() error, retries bool) *scenarios.Scenario {
+	bank := func(save func() error, retries bool) *runner.Scenario {
 		return scenarios.New("bank", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
@@ -39,13 +39,13 @@ func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		})
+		}).Inner()
 	}
 	var repro *store.Repro
 	before := bank(saveBalance, false)
-	for _, plan := range slices.Concat(mustRun(t, before, scenarios.Config{Plan: faults.Plan{}, Sweep: 1}).Places...) {
+	for _, plan := range slices.Concat(mustRun(t, before, runner.Config{Plan: faults.Plan{}, Sweep: 1}).Places...) {
 		if len(plan) == 1 && runspec.Aimed(plan).Then == "writeerror" && strings.Contains(plan.String(), "saveBalance") {
-			repro = store.NewRepro(mustRun(t, before, scenarios.Config{Plan: plan}))
+			repro = store.NewRepro(mustRun(t, before, runner.Config{Plan: plan}))
 		}
 	}
 	if repro == nil || repro.Violation == nil {
@@ -63,7 +63,7 @@ func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 }
 
 func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
-	bank := func(save func() error) *scenarios.Scenario {
+	bank := func(save func() error) *runner.Scenario {
 		return scenarios.New("bank", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
@@ -74,10 +74,10 @@ func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		})
+		}).Inner()
 	}
 	plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
-	config := scenarios.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choicelog.Recorder)}
+	config := runner.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choicelog.Recorder)}
 	before := bank(saveBalance)
 	mustRun(t, before, config)
 	decisions := config.Decisions.Decisions()

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -61,8 +62,8 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
-	})
-	result, err := scenario.Run(t.Context(), scenarios.Config{
+	}).Inner()
+	result, err := scenario.Run(t.Context(), runner.Config{
 		Record: true, Choices: choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "settings", Subject: "sync"}, Value: 1}},
 		Plan:      faults.Plan{{At: 1500 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}},
@@ -100,8 +101,8 @@ func TestReportOfAPanicIsShort(t *testing.T) {
 			io.Copy(c, c)
 		})
 		return scenarios.Setup{}
-	})
-	result, err := scenario.Run(t.Context(), scenarios.Config{Record: true, Choices: choice.Mode{Benign: true}})
+	}).Inner()
+	result, err := scenario.Run(t.Context(), runner.Config{Record: true, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,8 +127,8 @@ func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
 			select {}
 		})
 		return scenarios.Setup{}
-	})
-	result, err := scenario.Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{
+	}).Inner()
+	result, err := scenario.Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{
 		{Fault: faults.PowerLoss{Lose: choice.Always}},
 		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
 	}})

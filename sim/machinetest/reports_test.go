@@ -14,15 +14,16 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
-func explained(t *testing.T, config scenarios.Config, build func(w *sim.World) scenarios.Setup) string {
+func explained(t *testing.T, config runner.Config, build func(w *sim.World) scenarios.Setup) string {
 	t.Helper()
 	config.Record = true
-	result, err := scenarios.New("report", build).Run(t.Context(), config)
+	result, err := scenarios.New("report", build).Inner().Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +32,7 @@ func explained(t *testing.T, config scenarios.Config, build func(w *sim.World) s
 
 func TestReportOfAGracefulStopHasTheOutputAfterTheSignal(t *testing.T) {
 	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"stop","node":1,"grace":"1s"}`)
-	report := explained(t, scenarios.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
+	report := explained(t, runner.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
 		w.MachineWith("a", func() {
 			stop := make(chan os.Signal, 1)
 			signal.Notify(stop, syscall.SIGTERM)
@@ -45,7 +46,7 @@ func TestReportOfAGracefulStopHasTheOutputAfterTheSignal(t *testing.T) {
 }
 
 func TestReportOfACrashLoopTellsItOnce(t *testing.T) {
-	report := explained(t, scenarios.Config{}, func(w *sim.World) scenarios.Setup {
+	report := explained(t, runner.Config{}, func(w *sim.World) scenarios.Setup {
 		w.Machine("a", func() {
 			fmt.Println("no token")
 			os.Exit(1)
@@ -84,7 +85,7 @@ func TestReportNamesThePeerThatAProgramHasAskedWithoutItsPorts(t *testing.T) {
 			conn.Write([]byte{1})
 		}
 	}
-	report := explained(t, scenarios.Config{Seed: 1}, func(w *sim.World) scenarios.Setup {
+	report := explained(t, runner.Config{Seed: 1}, func(w *sim.World) scenarios.Setup {
 		w.Machine("a", func() { serve(func() { awaitByte("b:1") }) })
 		w.Machine("b", func() { serve(func() {}) })
 		store := func(p *sim.Process) scenarios.Store { return forgetfulStore{p} }
@@ -98,7 +99,7 @@ func TestReportNamesThePeerThatAProgramHasAskedWithoutItsPorts(t *testing.T) {
 
 func TestReportOfAStopShowsAFileThatIsLeftEmpty(t *testing.T) {
 	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"stop","node":1,"grace":"1s"}`)
-	report := explained(t, scenarios.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
+	report := explained(t, runner.Config{Plan: plan}, func(w *sim.World) scenarios.Setup {
 		w.MachineWith("a", func() {
 			stop := make(chan os.Signal, 1)
 			signal.Notify(stop, syscall.SIGTERM)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -62,7 +63,7 @@ func (tr transport) connect(p *sim.Process, timeout time.Duration) func(method, 
 func addPayments(w *sim.World) { w.Machine("api", payments.Main) }
 
 // withPayments returns a scenario in which node 2 is a client of node 1.
-func withPayments(add func(*sim.World), client func(*sim.Process)) *scenarios.Scenario {
+func withPayments(add func(*sim.World), client func(*sim.Process)) *runner.Scenario {
 	return scenarios.New("payments", func(w *sim.World) scenarios.Setup {
 		add(w)
 		w.Go("client 1", func(p *sim.Process) {
@@ -70,10 +71,10 @@ func withPayments(add func(*sim.World), client func(*sim.Process)) *scenarios.Sc
 			client(p)
 		})
 		return scenarios.Setup{Bound: 10 * time.Minute}
-	})
+	}).Inner()
 }
 
-func runPayments(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+func runPayments(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
 	t.Helper()
 	result, err := s.Run(t.Context(), config)
 	if err != nil {
@@ -97,7 +98,7 @@ func testRequestsInTheTrace(t *testing.T, add func(*sim.World)) {
 				do("GET", "/zipped", "")
 				do("GET", "/loop", "")
 			})
-			config := scenarios.Config{Seed: 1, Plan: faults.Plan{
+			config := runner.Config{Seed: 1, Plan: faults.Plan{
 				{Fault: faults.Loss{Rate: choice.Always / 10}}, {Fault: faults.Duplicate{Rate: choice.Always / 5}},
 				{Fault: faults.Reorder{Rate: choice.Always / 5}},
 			}}
@@ -134,7 +135,7 @@ func testRequestsInTheTrace(t *testing.T, add func(*sim.World)) {
 func TestTraceWithCallsHasNoRequests(t *testing.T) {
 	scenario := withPayments(addPayments, func(p *sim.Process) { transports[0].connect(p, 0)("GET", "/zipped", "") })
 	for _, calls := range []bool{false, true} {
-		trace := runPayments(t, scenario, scenarios.Config{Record: true, Calls: calls, Plan: faults.Plan{}}).World.Trace()
+		trace := runPayments(t, scenario, runner.Config{Record: true, Calls: calls, Plan: faults.Plan{}}).World.Trace()
 		if strings.Contains(trace.String(), "HTTP/1.1 request") == calls {
 			t.Errorf("with Calls = %v, the trace is:\n%v", calls, trace)
 		}
@@ -142,9 +143,9 @@ func TestTraceWithCallsHasNoRequests(t *testing.T) {
 }
 
 // storyOf explains a run with a plan. Its neighbor is the run without faults.
-func storyOf(t *testing.T, s *scenarios.Scenario, plan faults.Plan) string {
+func storyOf(t *testing.T, s *runner.Scenario, plan faults.Plan) string {
 	t.Helper()
-	config := scenarios.Config{Record: true, Choices: choice.Mode{Benign: true}, Plan: faults.Plan{}}
+	config := runner.Config{Record: true, Choices: choice.Mode{Benign: true}, Plan: faults.Plan{}}
 	neighbor := explain.Neighbor{Without: "the fault", Result: runPayments(t, s, config)}
 	config.Plan = plan
 	story := explain.Run(runPayments(t, s, config), neighbor).String()
@@ -229,7 +230,7 @@ func TestStoryOfAWrongOperationHasWhatItsServerAsks(t *testing.T) {
 			op.OK(history.Output{Value: "never written", Found: true})
 		})
 		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
-	})
+	}).Inner()
 	contains(t, storyOf(t, scenario, faults.Plan{}), "GET /loop (x-ref: r1) -> 200 OK\n", "api to itself: HEAD /none -> 404 Not Found\n")
 }
 
@@ -251,7 +252,7 @@ func TestStoryOfARefusedClient(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{}
-	})
+	}).Inner()
 	contains(t, storyOf(t, scenario, faults.Plan{}), "api refuses a connection from client 1: nothing listens on port 80 (", " times until T)")
 }
 

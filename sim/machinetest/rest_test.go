@@ -13,8 +13,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -38,7 +38,7 @@ func (p *poller) after(delay time.Duration) bool {
 	return due
 }
 
-func pollerService(promise web.Service, poll func(*poller), change func(*poller, *scenarios.Setup)) *scenarios.Scenario {
+func pollerService(promise web.Service, poll func(*poller), change func(*poller, *scenarios.Setup)) *runner.Scenario {
 	return scenarios.New("poller", func(w *sim.World) scenarios.Setup {
 		p := &poller{world: w}
 		w.Machine("api", func() {
@@ -57,7 +57,7 @@ func pollerService(promise web.Service, poll func(*poller), change func(*poller,
 			change(p, &setup)
 		}
 		return setup
-	})
+	}).Inner()
 }
 
 func (p *poller) serve(out http.ResponseWriter, r *http.Request) {
@@ -73,20 +73,20 @@ func (p *poller) serve(out http.ResponseWriter, r *http.Request) {
 }
 
 // resting returns a run with a crash that has a rest.
-func resting() scenarios.Config {
+func resting() runner.Config {
 	rests := choice.Override{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1}
-	return scenarios.Config{Seed: 1, Plan: crashOf(1, 2500*time.Millisecond), Overrides: []choice.Override{rests}}
+	return runner.Config{Seed: 1, Plan: crashOf(1, 2500*time.Millisecond), Overrides: []choice.Override{rests}}
 }
 
 // thorough returns one that waits for all of its rest if it can't skip that.
-func thorough() scenarios.Config {
+func thorough() runner.Config {
 	config := resting()
 	config.Overrides[0].Value = 3
 	return config
 }
 
-func omissionsOf(r *scenarios.Result) string {
-	return strings.Join(friend.Of(r).Evidence().Omissions, "\n")
+func omissionsOf(r *runner.Result) string {
+	return strings.Join(r.Evidence().Omissions, "\n")
 }
 
 func retriesAfter(delay time.Duration) func(*poller) {
@@ -117,7 +117,7 @@ func TestEachKindOfCheckSeesALateRetry(t *testing.T) {
 				return nil
 			})
 		}
-		for want, s := range map[string]*scenarios.Scenario{
+		for want, s := range map[string]*runner.Scenario{
 			"never: a retry":         pollerService(web.Service{}, asserts, nil),
 			"own: a retry":           pollerService(web.Service{}, retriesAfter(delay), checks),
 			"idempotence: duplicate": pollerService(web.Service{Idempotent: true}, retriesAfter(delay), nil),
@@ -127,8 +127,8 @@ func TestEachKindOfCheckSeesALateRetry(t *testing.T) {
 				t.Errorf("after %v: got %s %v %s, want %s", delay, r.Verdict, r.Violations, r.Reason, want)
 			}
 			// The run that counts has really waited, but not much longer than it had to.
-			if friend.Of(r).Skipped() > 0 || r.Simulated > 2*delay+time.Minute {
-				t.Errorf("%s after %v: the run has lasted %v, and skipped %v", want, delay, r.Simulated, friend.Of(r).Skipped())
+			if r.Skipped() > 0 || r.Simulated > 2*delay+time.Minute {
+				t.Errorf("%s after %v: the run has lasted %v, and skipped %v", want, delay, r.Simulated, r.Skipped())
 			}
 		}
 	}
@@ -149,7 +149,7 @@ func TestMostRunsRest(t *testing.T) {
 	s := pollerService(web.Service{}, func(*poller) {}, nil)
 	var all evidence.Evidence
 	for seed := range uint64(20) {
-		all.Add(new(friend.Of(mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true})).Evidence()))
+		all.Add(new(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}).Evidence()))
 	}
 	rested := all.Count(evidence.Rested(15 * time.Minute))
 	if rested < 10 || rested == 20 {
@@ -277,8 +277,8 @@ func TestShrinkOfAServiceKeepsInProportion(t *testing.T) {
 		t.Fatal(err)
 	}
 	mustEnd(t, shrunk.Result, "lost creation")
-	if shrunk.Runs > 80 || shrunk.After.Operations > 2 || friend.Of(shrunk.Result).Skipped() > 0 {
-		t.Errorf("%v after %d runs, with %v skipped", shrunk.After, shrunk.Runs, friend.Of(shrunk.Result).Skipped())
+	if shrunk.Runs > 80 || shrunk.After.Operations > 2 || shrunk.Result.Skipped() > 0 {
+		t.Errorf("%v after %d runs, with %v skipped", shrunk.After, shrunk.Runs, shrunk.Result.Skipped())
 	}
 	// Waiting for the bound and for two more hours would take a poll for each tenth of a second.
 	if events > 2*found.Counts.Events {
@@ -329,9 +329,9 @@ func TestUnfinishedShrinkHasASmallFile(t *testing.T) {
 			p.Never("it is slow", p.Elapsed() > 500*time.Millisecond)
 		})
 		return scenarios.Setup{}
-	})
+	}).Inner()
 	for _, runs := range []int{5, 12} {
-		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(t.Context(), scenarios.Config{Seed: 1, Plan: faults.Plan{}})
+		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(t.Context(), runner.Config{Seed: 1, Plan: faults.Plan{}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -60,7 +60,7 @@ func TestStoryHasTheCallOfARestartThatDestroysData(t *testing.T) {
 					w.ViolateAbout("p7", "test", "", "p7 is gone")
 				})
 				return scenarios.Setup{}
-			})
+			}).Inner()
 			crash := faults.Entry{At: 3 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 			story := storyOf(t, scenario, faults.Plan{crash})
 			contains(t, strings.Join(strings.Fields(story), " "), want)

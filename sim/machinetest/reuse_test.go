@@ -16,10 +16,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -35,7 +37,7 @@ func inSecondLife(t *testing.T, f func(process int)) func(*sim.World) {
 			w.At(time.Duration(i+1)*15*time.Millisecond, func() {
 				ids := slices.DeleteFunc(children(t), func(id string) bool { return slices.Contains(before, id) })
 				process, err := strconv.Atoi(strings.Join(ids, " "))
-				if err != nil || !friend.Of(w).Children().Reused() {
+				if err != nil || !host.Of((*engine.World)(w)).Children().Reused() {
 					t.Errorf("the children are %q, want one that is reused", ids)
 					return
 				}
@@ -80,16 +82,16 @@ func TestReusedProcessesGiveTheSameRuns(t *testing.T) {
 	defer release()
 	s, hashes, seeds := storeBinary("serve"), make(map[sim.Hash]bool), slow.Or(6, 200)
 	for seed := range uint64(seeds) {
-		var runs [2]*scenarios.Result
+		var runs [2]*runner.Result
 		for i := range runs {
 			var err error
-			if runs[i], err = s.Run(t.Context(), scenarios.Config{Seed: seed, Record: i == 1}); err != nil {
+			if runs[i], err = s.Run(t.Context(), runner.Config{Seed: seed, Record: i == 1}); err != nil {
 				t.Fatal(err)
 			}
 			if runs[i].Verdict != checkers.Holds || runs[i].Answered == 0 {
 				t.Fatalf("seed %d: %v %v, %d answers", seed, runs[i].Verdict, runs[i].Violations, runs[i].Answered)
 			}
-			if reused := friend.Of(runs[i].World).Children().Reused(); reused != (i == 0) && seed > 0 {
+			if reused := host.Of((*engine.World)(runs[i].World)).Children().Reused(); reused != (i == 0) && seed > 0 {
 				t.Errorf("seed %d, recorded %v: processes were reused: %v", seed, i == 1, reused)
 			}
 		}
@@ -113,7 +115,7 @@ func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
 	r, err := runBinary(t, func(w *sim.World) {
 		w.Go("a", func(p *sim.Process) {
 			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "0"))) == nil)
-			p.Always("the process is new", !friend.Of(w).Children().Reused())
+			p.Always("the process is new", !host.Of((*engine.World)(w)).Children().Reused())
 		})
 	})
 	if err != nil || r.Verdict != checkers.Unknown {
@@ -131,7 +133,7 @@ func TestFailureOfAProgramRunsTwiceBeforeItIsShrunk(t *testing.T) {
 			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "1"))) == nil)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	})}
+	}).Inner()}
 	report, err := hunt.Run(t.Context())
 	if err != nil || len(report.Failures) != 1 {
 		t.Fatalf("got %+v, %v", report, err)
@@ -141,7 +143,7 @@ func TestFailureOfAProgramRunsTwiceBeforeItIsShrunk(t *testing.T) {
 		t.Fatal(err)
 	}
 	worlds = slices.DeleteFunc(worlds, (*sim.World).Repeat) // the first run of a process, whatever its verdict
-	if reused := friend.Of(c.Result.World).Children().Reused(); len(worlds) != 2 || reused {
+	if reused := host.Of(c.Result.World).Children().Reused(); len(worlds) != 2 || reused {
 		t.Errorf("it ran %d times, and the last time in used processes: %t", len(worlds), reused)
 	}
 }

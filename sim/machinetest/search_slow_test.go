@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 func TestDefaultSearchFindsWhatTimedFaultsMiss(t *testing.T) {
 	const runs = 400
-	for name, s := range map[string]*scenarios.Scenario{
+	for name, s := range map[string]*runner.Scenario{
 		"rare location":            compactingLog(true),
 		"gives up":                 dependent{pause: givesUp}.scenario(),
 		"short write":              nameLog{bug: "keeps a short write"}.scenario(),
@@ -22,7 +22,7 @@ func TestDefaultSearchFindsWhatTimedFaultsMiss(t *testing.T) {
 		var failures [2]int // of the profiles "mix" and "swarm"
 		for i := range failures {
 			for seed := range uint64(runs) {
-				r := mustRun(t, s, scenarios.Config{Seed: seed, Mixed: i == 0})
+				r := mustRun(t, s, runner.Config{Seed: seed, Mixed: i == 0})
 				if r.Verdict == checkers.Violated {
 					failures[i]++
 				}

@@ -13,8 +13,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -22,7 +25,7 @@ import (
 )
 
 // notesService returns a test of notes. Promise has the fields that are not calls, and may have others.
-func notesService(saving string, promise web.Service) *scenarios.Scenario {
+func notesService(saving string, promise web.Service) *runner.Scenario {
 	return scenarios.New("notes", func(w *sim.World) scenarios.Setup {
 		w.MachineWith("notes", func() { serveNotes(saving) }, sim.Command{})
 		s := promise
@@ -33,12 +36,12 @@ func notesService(saving string, promise web.Service) *scenarios.Scenario {
 			s.Read = web.Request("GET", "http://notes/notes/{created.id}", "")
 		}
 		return s.Setup(w)
-	})
+	}).Inner()
 }
 
 var listNotes = web.Request("GET", "http://notes/notes", "")
 
-func mustRun(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+func mustRun(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
 	t.Helper()
 	r, err := s.Run(t.Context(), config)
 	if err != nil {
@@ -47,7 +50,7 @@ func mustRun(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scen
 	return r
 }
 
-func kindOf(r *scenarios.Result) string {
+func kindOf(r *runner.Result) string {
 	if len(r.Violations) == 0 {
 		return string(r.Verdict)
 	}
@@ -86,7 +89,7 @@ func TestServiceIsHeldToItsPromise(t *testing.T) {
 		{"periodic", web.Service{SavesWithin: 2 * time.Second}, answered, "holds"},
 		{"at exit", web.Service{SavesWithin: 2 * time.Second}, lateCrash, "lost creation"},
 	} {
-		r := mustRun(t, notesService(test.saving, test.promise), scenarios.Config{Seed: 1, Plan: readPlan(t, test.plan)})
+		r := mustRun(t, notesService(test.saving, test.promise), runner.Config{Seed: 1, Plan: readPlan(t, test.plan)})
 		if !strings.HasPrefix(kindOf(r), test.want) || len(r.NotInjected()) > 0 {
 			t.Errorf("%s, survives %q, %v: got %s %v, want %s", test.saving, test.promise.Survives, r.Plan, r.Verdict, r.Violations, test.want)
 		}
@@ -97,22 +100,22 @@ func TestServiceThatExitsByItselfHasNoExcuse(t *testing.T) {
 	calls := putAndList
 	calls.Survives = "stop"
 	givesUp := func(s *shelf, out http.ResponseWriter, r *http.Request) {
-		if s.starts == 1 && friend.Of(s.world).HadFault() {
+		if s.starts == 1 && watch.Examined((*engine.World)(s.world)).HadFault() {
 			s.names = nil
 			os.Exit(1)
 		}
 		listing(allNames)(s, out, r)
 	}
 	plan := readPlan(t, `{"at":"2.5s","for":"10ms","fault":"pause","node":1}`)
-	mustEnd(t, mustRun(t, shelfService(calls, givesUp), scenarios.Config{Seed: 1, Plan: plan}), "lost creation")
+	mustEnd(t, mustRun(t, shelfService(calls, givesUp), runner.Config{Seed: 1, Plan: plan}), "lost creation")
 }
 
 func TestServiceCountsWhatItChecksAndExcuses(t *testing.T) {
 	plan := readPlan(t, `{"at":"2.5s","for":"1ms","fault":"kill","nodes":[1]}`)
 	var all evidence.Evidence
 	for seed := range uint64(4) {
-		r := mustRun(t, notesService("at exit", web.Service{Survives: "stop"}), scenarios.Config{Seed: seed, Plan: plan})
-		all.Add(new(friend.Of(r).Evidence()))
+		r := mustRun(t, notesService("at exit", web.Service{Survives: "stop"}), runner.Config{Seed: seed, Plan: plan})
+		all.Add(new(r.Evidence()))
 	}
 	for _, what := range []string{evidence.Kept, evidence.Gone, evidence.ExcusedChanges} {
 		if all.Count(what) == 0 {
@@ -127,7 +130,7 @@ func TestCorrectServicesHold(t *testing.T) {
 		"periodic": {SavesWithin: 2 * time.Second},
 	} {
 		for _, seed := range slow.Seeds(6, 1000) {
-			r := mustRun(t, notesService(saving, promise), scenarios.Config{Seed: seed, Mixed: true})
+			r := mustRun(t, notesService(saving, promise), runner.Config{Seed: seed, Mixed: true})
 			if r.Verdict != checkers.Holds {
 				t.Errorf("%s, seed %d: %v %s", saving, seed, r.Violations, r.Reason)
 			}
@@ -139,7 +142,7 @@ func TestDefaultSearchFindsBugsOfServices(t *testing.T) {
 	for saving, want := range map[string]string{"late": "lost", "no deletions": "lost deletion", "loads late": "lost"} {
 		s, got := notesService(saving, web.Service{}), "holds"
 		for seed := uint64(0); seed < 200 && got == "holds"; seed++ {
-			got = kindOf(mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}))
+			got = kindOf(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}))
 		}
 		if !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %s, want %s", saving, got, want)
@@ -153,7 +156,7 @@ func TestPromiseLimitsTheFaults(t *testing.T) {
 		var got []string
 		least := uint64(slow.Or(12, 200))
 		for seed := uint64(0); seed < least || seed < 200 && len(got) < len(want); seed++ {
-			for _, e := range mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}).World.Endings(1) {
+			for _, e := range host.Of(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}).World).Endings(1) {
 				if e.How != "exit" && !slices.Contains(got, e.How) {
 					got = append(got, e.How)
 				}
@@ -172,7 +175,7 @@ func TestMistakeInACallShowsBeforeAnyFault(t *testing.T) {
 		"returns `first1item`, without `paid`":                          {Want: "paid"},
 		"{created.key}: the answer `{\"id\": 1}` has no such":           {Read: web.Request("GET", "http://notes/notes/{created.key}", "")},
 	} {
-		r := mustRun(t, notesService("synced", promise), scenarios.Config{Seed: 1})
+		r := mustRun(t, notesService("synced", promise), runner.Config{Seed: 1})
 		contains(t, fmt.Sprint(r.Violations, r.Reason), want)
 	}
 }
@@ -194,9 +197,9 @@ func TestServiceMustServeAgain(t *testing.T) {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
+	}).Inner()
 	plan := faults.Plan{{At: 3 * time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
-	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: plan})
+	r := mustRun(t, s, runner.Config{Seed: 1, Plan: plan})
 	contains(t, fmt.Sprint(r.Violations), "does not serve again after the faults, for 30s", "503 Service Unavailable `read-only`")
 }
 
@@ -214,7 +217,7 @@ func TestLossAfterTheFaultsIsALoss(t *testing.T) {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	})
-	r := mustRun(t, s, scenarios.Config{Seed: 1, Plan: crashOf(1, 0)})
+	}).Inner()
+	r := mustRun(t, s, runner.Config{Seed: 1, Plan: crashOf(1, 0)})
 	contains(t, fmt.Sprint(r.Violations), "lost creation", "the creation of last1item was acknowledged")
 }

@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -41,7 +42,7 @@ type setupTest struct {
 func huntSetup(t *testing.T, hunt explore.Hunt, change func(*setupTest)) (report *explore.Report, runs int) {
 	t.Helper()
 	counted := 0
-	hunt.Workers, hunt.Observe = 1, func(*scenarios.Result) { counted++ }
+	hunt.Workers, hunt.Observe = 1, func(*runner.Result) { counted++ }
 	hunt.Scenario = scenarios.New("setup", func(w *sim.World) scenarios.Setup {
 		f := &setupTest{firstTest{w: w, address: ":80", url: "http://kv/value", timeout: time.Second}, func() {}}
 		f.do = f.request
@@ -54,7 +55,7 @@ func huntSetup(t *testing.T, hunt explore.Hunt, change func(*setupTest)) (report
 		w.MachineWith("kv", func() { f.prepare(); f.serve() }, sim.Command{})
 		change(f)
 		return f.Setup
-	})
+	}).Inner()
 	report, err := hunt.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -263,14 +264,14 @@ func TestProgramThatExitsUntilItsPeerIsUpHasItsUsualRun(t *testing.T) {
 		patient.withPatientClients()
 		return scenarios.Setup{Workload: patient.Workload, Faults: "calm", Span: 2 * time.Second}
 	}
-	scenario := scenarios.New("late", world)
+	scenario := scenarios.New("late", world).Inner()
 	var hashes []sim.Hash
-	hunt := explore.Hunt{Scenario: scenario, Seeds: 1, Observe: func(r *scenarios.Result) { hashes = append(hashes, r.Hash) }}
+	hunt := explore.Hunt{Scenario: scenario, Seeds: 1, Observe: func(r *runner.Result) { hashes = append(hashes, r.Hash) }}
 	report, err := hunt.Run(t.Context())
 	if err != nil || report.Verdict() != checkers.Holds {
 		t.Fatal(err, report.Reason(), report.Failures)
 	}
-	alone, err := scenario.Run(t.Context(), scenarios.Config{})
+	alone, err := scenario.Run(t.Context(), runner.Config{})
 	if err != nil || len(hashes) != 1 || hashes[0] != alone.Hash || report.Counts.Events != alone.Counts.Events {
 		t.Errorf("the hunt has counted the runs %v, want %v (%v)", hashes, alone.Hash, err)
 	}
@@ -319,7 +320,7 @@ func TestBugsAreNoMistakesInTheSetup(t *testing.T) {
 			f.handle = func(http.ResponseWriter, *http.Request) {}
 		}, "^linearizability", "telemetry.example never resolves"},
 	} {
-		report, _ := huntSetup(t, explore.Hunt{Seeds: 1, Config: scenarios.Config{Plan: test.plan}}, test.make)
+		report, _ := huntSetup(t, explore.Hunt{Seeds: 1, Config: runner.Config{Plan: test.plan}}, test.make)
 		if len(report.Failures) == 0 {
 			t.Errorf("%s: %s: %s", test.name, report.Verdict(), report.Reason())
 			continue

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -303,14 +304,14 @@ func TestWaitingForTheMutexOfAMachineEndsTheRun(t *testing.T) {
 }
 
 // untilDone runs a scenario in which a program must return.
-func untilDone(t *testing.T, program func()) *scenarios.Result {
+func untilDone(t *testing.T, program func()) *runner.Result {
 	t.Helper()
 	result, err := scenarios.New("done", func(w *sim.World) scenarios.Setup {
 		var done atomic.Bool
 		w.Machine("server", func() { program(); done.Store(true) })
 		w.Go("observer", func(p *sim.Process) { p.Sleep(3 * time.Second); p.Always("done", done.Load()) }) //seedbed:allow a machine sets it
 		return scenarios.Setup{Faults: "calm"}
-	}).Run(t.Context(), scenarios.Config{})
+	}).Inner().Run(t.Context(), runner.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -421,7 +422,7 @@ func TestWrongCommandsAreErrors(t *testing.T) {
 		_, err := scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
 			w.MachineWith("a", func() {}, c)
 			return scenarios.Setup{}
-		}).Run(t.Context(), scenarios.Config{})
+		}).Inner().Run(t.Context(), runner.Config{})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}

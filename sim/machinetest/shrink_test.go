@@ -19,6 +19,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -31,7 +32,7 @@ const markVariable = "MARK"
 
 // fragile is a world whose client needs the server after the faults. The server listens after a delay, and never
 // again once it has restarted this many times.
-func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
+func fragile(restarts int, delay time.Duration) *runner.Scenario {
 	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
 		if executor.Served() != "" { //seedbed:allow it does not change the run
 			os.WriteFile(os.Getenv(markVariable), nil, 0o666) //seedbed:allow it does not change the run
@@ -59,7 +60,7 @@ func fragile(restarts int, delay time.Duration) *scenarios.Scenario {
 			}
 		}
 		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Clients: 1, Client: client}}
-	})
+	}).Inner()
 }
 
 func crashes(n int) (plan faults.Plan) {
@@ -80,7 +81,7 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 		return
 	}
 	t.Setenv(markVariable, filepath.Join(t.TempDir(), "mark"))
-	config := scenarios.Config{Plan: crashes(6)}
+	config := runner.Config{Plan: crashes(6)}
 	alone, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +115,7 @@ func TestShrinkMakesTheSameRunsInWorkerProcesses(t *testing.T) {
 func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
 	silent := func(ctx context.Context) *exec.Cmd { return exec.CommandContext(ctx, "tail", "-f", os.DevNull) }
 	s := shrinker.Shrink{Scenario: fragile(1, 0), Workers: 2, Runs: 30, Process: silent}
-	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(6)})
+	shrunk, err := s.Run(t.Context(), runner.Config{Plan: crashes(6)})
 	if err != nil || shrunk.Late || shrunk.After.Faults != 1 {
 		t.Errorf("got %+v, %v, want one fault in time", shrunk, err)
 	}
@@ -123,7 +124,7 @@ func TestShrinkDoesNotWaitForAWorkerThatNeverServes(t *testing.T) {
 // The budget ends with one crash, which fails only with the shorter bound.
 func TestShrinkKeepsTheLastRunThatFailsWithTheFullBound(t *testing.T) {
 	s := shrinker.Shrink{Scenario: fragile(2, 10*time.Second), Workers: 1, Runs: 10}
-	shrunk, err := s.Run(t.Context(), scenarios.Config{Plan: crashes(9)})
+	shrunk, err := s.Run(t.Context(), runner.Config{Plan: crashes(9)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,9 +140,9 @@ func TestShrinkTellsSlowFromStuck(t *testing.T) {
 		announced, shortened := false, false
 		shrunk, err := shrinker.Shrink{
 			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
-			Announce: func(*scenarios.Result) { announced = true },
+			Announce: func(*runner.Result) { announced = true },
 			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
-		}.Run(t.Context(), scenarios.Config{Plan: crashes(4)})
+		}.Run(t.Context(), runner.Config{Plan: crashes(4)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -173,8 +174,8 @@ func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
 			select {}
 		})
 		return scenarios.Setup{Span: time.Second, Faults: "crash"}
-	})
-	config := scenarios.Config{Choices: choice.Mode{Benign: true}, Plan: crashes(2)}
+	}).Inner()
+	config := runner.Config{Choices: choice.Mode{Benign: true}, Plan: crashes(2)}
 	for config.Plan[1].At = 224456 * time.Microsecond; ; config.Plan[1].At += 20 * time.Microsecond {
 		if r, err := s.Run(t.Context(), config); err != nil || config.Plan[1].At > 226*time.Millisecond {
 			t.Fatalf("no crash between the writes was found: %v", err)

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -28,7 +28,7 @@ func storyOfPosts(t *testing.T, handle func(out http.ResponseWriter, body string
 	return storyOf(t, posts(handle, bodies...), faults.Plan{})
 }
 
-func posts(handle func(out http.ResponseWriter, body string), bodies ...string) *scenarios.Scenario {
+func posts(handle func(out http.ResponseWriter, body string), bodies ...string) *runner.Scenario {
 	return scenarios.New("posts", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() {
 			os.ReadFile("/etc/api.conf")
@@ -47,7 +47,7 @@ func posts(handle func(out http.ResponseWriter, body string), bodies ...string) 
 			})
 		}
 		return scenarios.Setup{}
-	})
+	}).Inner()
 }
 
 func replaceValue(body string) {
@@ -124,7 +124,7 @@ func TestStorySaysHowLongDataIsHeldUp(t *testing.T) {
 	s := posts(func(http.ResponseWriter, string) { time.Sleep(100 * time.Millisecond) }, "a")
 	delay := faults.Delay{Rate: choice.Always, By: faults.Duration(time.Minute)}
 	late := faults.Entry{At: 1050 * time.Millisecond, For: 100 * time.Millisecond, Fault: delay}
-	story := explain.Run(runPayments(t, s, scenarios.Config{Record: true, Plan: faults.Plan{late}})).String()
+	story := explain.Run(runPayments(t, s, runner.Config{Record: true, Plan: faults.Plan{late}})).String()
 	if !regexp.MustCompile(`from api to client 1 is delayed by 2\d\dms`).MatchString(story) {
 		t.Errorf("want the time until the retransmission arrives:\n%s", story)
 	}
@@ -134,7 +134,7 @@ func TestStoryMarksTheAnswerThatShowsTheViolation(t *testing.T) {
 	story := storyOf(t, withPayments(addPayments, func(p *sim.Process) {
 		do := transports[0].connect(p, 0)
 		do("GET", "/zipped", "")
-		p.Invoke(friend.Request{Text: "check what it has got"}).OK("fine")
+		p.Invoke(runner.Request{Text: "check what it has got"}).OK("fine")
 		p.Always("it is empty", do("GET", "/zipped", "") == "")
 	}), faults.Plan{})
 	contains(t, story, `1 T !! client 1 to api: GET /zipped (x-ref: r1) -> 200 OK "unzipped" (2 times until T)`)
@@ -156,7 +156,7 @@ func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
 			p.Always("nothing is charged", false)
 		})
 		return scenarios.Setup{}
-	})
+	}).Inner()
 	story := storyOf(t, s, faults.Plan{{At: time.Second, For: 2 * time.Second, Fault: faults.Mute{Node: 2, Kinds: []string{"Segment"}}}})
 	contains(t, story, "api only now receives from shop: POST /charges", "shop sent it at T, and gave up at T")
 }
@@ -173,7 +173,7 @@ func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
 			p.Always("it works", false)
 		})
 		return scenarios.Setup{}
-	})
+	}).Inner()
 	contains(t, storyOf(t, s, faults.Plan{}), "(Not shown: 4 disk calls.)", "may or may not take effect\n")
 	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	contains(t, storyOf(t, s, faults.Plan{crash}), "api starts\n T api creates /tmp/a")
@@ -198,8 +198,8 @@ func TestStoryFoldsStartsAndProbes(t *testing.T) {
 		setup := putAndList.Setup(w)
 		setup.Workload.Clients, setup.Workload.Operations = 1, 1
 		return setup
-	})
-	story := explain.Run(mustRun(t, s, scenarios.Config{Plan: crashOf(1, 4990*time.Millisecond), Record: true})).Story()
+	}).Inner()
+	story := explain.Run(mustRun(t, s, runner.Config{Plan: crashOf(1, 4990*time.Millisecond), Record: true})).Story()
 	contains(t, story, "PUT /c1n1item", "api crashes", "api restarts (not shown: ", "start-up request")
 	if strings.Contains(story, "readiness probe") || strings.Count(story, "/page") > 25 || strings.Count(story, "\n") > 45 {
 		t.Errorf("the story is not folded:\n%s", story)
@@ -216,7 +216,7 @@ func TestStoryOfASeedHasItsFaultsBeforeThePausesOfGoroutines(t *testing.T) {
 		}
 	}, nil)
 	for seed := range uint64(8) {
-		config := scenarios.Config{Seed: seed, Plan: crashOf(1, 4990*time.Millisecond), Record: true}
+		config := runner.Config{Seed: seed, Plan: crashOf(1, 4990*time.Millisecond), Record: true}
 		story := explain.Run(mustRun(t, s, config)).Story()
 		if strings.Contains(story, "a goroutine ") {
 			t.Fatalf("the story has pauses that nobody has tested:\n%s", story)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -54,7 +55,7 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 				})
 				without := faults.KindsExcept("place", "point", "crash", "reset", "loss")
 				return scenarios.Setup{Span: time.Second, Without: without}
-			})
+			}).Inner()
 			hunt := explore.Hunt{Scenario: scenario, Strategy: "sweep", KeepGoing: true, Workers: 1}
 			report, err := hunt.Run(t.Context())
 			if err != nil {
@@ -78,7 +79,7 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 			// A reset loses the request or only its reply, so the next count shows whether it took effect.
 			for operation, want := range map[string]string{"request": "[1 0 2 3]", "send": "[1 0 3 4]"} {
 				plan := faults.Plan{{Fault: faults.Place{Node: 1, Operation: operation, Times: 2, Then: "reset"}}}
-				_, err := scenario.Run(t.Context(), scenarios.Config{Plan: plan})
+				_, err := scenario.Run(t.Context(), runner.Config{Plan: plan})
 				if err != nil || fmt.Sprint(counts) != want {
 					t.Errorf("%v: got %v and %v, want %s", plan, counts, err, want)
 				}
@@ -95,11 +96,11 @@ func TestWatchingForASweepChangesNoRunOfAMachine(t *testing.T) {
 		w.Machine("counter", counter.Main)
 		ask := func(c *scenarios.Client) { c.Each(func(int) { c.Run(func() { askCounter() }) }) }
 		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Operations: 20, Client: ask}}
-	})
+	}).Inner()
 	for seed := range uint64(30) {
 		var hashes [2]sim.Hash
 		for sweep := range hashes {
-			result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true, Sweep: sweep})
+			result, err := scenario.Run(t.Context(), runner.Config{Seed: seed, Mixed: true, Sweep: sweep})
 			if err != nil {
 				t.Fatal(err)
 			}

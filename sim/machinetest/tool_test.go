@@ -13,6 +13,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -42,10 +43,10 @@ func TestEndings(t *testing.T) {
 		})
 		w.At(4*time.Second, func() { w.Kill(job) })
 		return scenarios.Setup{}
-	}), scenarios.Config{Plan: plan})
-	equal(t, endingsOf(r.World, 1), "0s to 1s: stop, exit status 1", "1.2s to 1.2s: crash, <nil>", "1.5s to 2s: kill, <nil>",
+	}).Inner(), runner.Config{Plan: plan})
+	equal(t, endingsOf((*sim.World)(r.World), 1), "0s to 1s: stop, exit status 1", "1.2s to 1.2s: crash, <nil>", "1.5s to 2s: kill, <nil>",
 		"2.5s to 3s: stop, exit status 1", "3s to 4.3s: kill, <nil>")
-	equal(t, endingsOf(r.World, 2)[:2], "0s to 1s: exit, exit status 3", "1.5s to 2.5s: exit, <nil>")
+	equal(t, endingsOf((*sim.World)(r.World), 2)[:2], "0s to 1s: exit, exit status 3", "1.5s to 2.5s: exit, <nil>")
 }
 
 func TestToolRunsOnTheDiskOfAServer(t *testing.T) {
@@ -76,12 +77,12 @@ func TestToolRunsOnTheDiskOfAServer(t *testing.T) {
 					code = exit.ExitCode()
 				}
 			}}}
-		})
-		r := mustRun(t, s, scenarios.Config{Plan: readPlan(t, `{"at":"1s","fault":"action","name":"backup"}`+plan)})
+		}).Inner()
+		r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"1s","fault":"action","name":"backup"}`+plan)})
 		if r.Verdict != checkers.Holds || output.String() != "start 1" || starts != 2 || code != 7 {
 			t.Errorf("%s: got %v, output %q, %d starts, exit code %d", plan, r.Violations, output.String(), starts, code)
 		}
-		equal(t, endingsOf(r.World, 1), want)
+		equal(t, endingsOf((*sim.World)(r.World), 1), want)
 	}
 }
 
@@ -89,7 +90,7 @@ func TestSlowStart(t *testing.T) {
 	defer child.Keep()()
 	bothWays(t, func(t *testing.T, add addPeer) {
 		plan := readPlan(t, `{"at":"0s","fault":"slowstart","node":1,"rate":"100%","by":"1s"}`)
-		for want, plan := range map[bool]scenarios.Config{true: {Plan: plan, Seed: 1}, false: {Plan: plan[:0], Seed: 1}} {
+		for want, plan := range map[bool]runner.Config{true: {Plan: plan, Seed: 1}, false: {Plan: plan[:0], Seed: 1}} {
 			refused := false
 			s := scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
 				add(w, "server", "count")
@@ -103,7 +104,7 @@ func TestSlowStart(t *testing.T) {
 					refused = early != nil
 				})
 				return scenarios.Setup{}
-			})
+			}).Inner()
 			r := mustRun(t, s, plan)
 			if r.Verdict != checkers.Holds || refused != want {
 				t.Errorf("%v: got %v, and refused is %v", r.Plan, r.Violations, refused)

@@ -18,6 +18,7 @@ import (
 
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -25,7 +26,7 @@ import (
 )
 
 // restarting returns a scenario whose server calls f with the number of its start, once it has been up for 400 ms.
-func restarting(f func(start int)) *scenarios.Scenario {
+func restarting(f func(start int)) *runner.Scenario {
 	return scenarios.New("restarting", func(w *sim.World) scenarios.Setup {
 		starts := 0
 		w.Machine("server", func() {
@@ -35,7 +36,7 @@ func restarting(f func(start int)) *scenarios.Scenario {
 			select {}
 		})
 		return scenarios.Setup{Span: time.Second}
-	})
+	}).Inner()
 }
 
 // While a machine runs, the process has its environment. A worker that inherited that would test another world.
@@ -50,7 +51,7 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 	if _, err := hunt.Run(t.Context()); err != nil || late.Load() {
 		t.Errorf("hunt: got the error %v, and a late command: %t", err, late.Load())
 	}
-	result, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: crashes(2)})
+	result, err := executor.Run(t.Context(), scenario, runner.Config{Plan: crashes(2)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +76,7 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 		}
 		w.Machine("server", unsynced)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	})
+	}).Inner()
 	if served {
 		t.Cleanup(func() { os.WriteFile(mark, []byte("cleaned up"), 0o666) })
 		if err := executor.Serve(t.Context(), scenario); err != nil {
@@ -130,7 +131,7 @@ func TestRunDoesNotWaitForAnInterruptedOneThatSpins(t *testing.T) {
 	if _, err := hunt.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	_, err := executor.Run(t.Context(), restarting(func(int) {}), scenarios.Config{})
+	_, err := executor.Run(t.Context(), restarting(func(int) {}), runner.Config{})
 	if err == nil || !strings.Contains(err.Error(), "an earlier one does not end") {
 		t.Errorf("the next run has the error %v", err)
 	}
@@ -148,7 +149,7 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 		}
 	})
 	shrink := shrinker.Shrink{Scenario: scenario, Workers: 1, StuckAfter: time.Second}
-	shrunk, err := shrink.Run(t.Context(), scenarios.Config{Plan: crashes(2)})
+	shrunk, err := shrink.Run(t.Context(), runner.Config{Plan: crashes(2)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -178,7 +179,7 @@ func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	})
+	}).Inner()
 	report, err := explore.Hunt{Scenario: scenario, Workers: 2, Seeds: 2, StuckAfter: time.Second}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -235,7 +236,7 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		}
 		w.Machine("server", server)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	})
+	}).Inner()
 	if served {
 		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -49,7 +50,7 @@ func TestCCodeUsesTheNetwork(t *testing.T) {
 		c.Stdout = &output
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm"}
-	}), scenarios.Config{})
+	}).Inner(), runner.Config{})
 	expect(t, r, checkers.Holds, "")
 	if output.String() != "y\n" {
 		t.Errorf("got %q, want the answer of the peer", &output)
@@ -58,16 +59,16 @@ func TestCCodeUsesTheNetwork(t *testing.T) {
 
 func TestWhatCCodeMustNotDo(t *testing.T) {
 	for _, what := range []string{"thread", "process"} {
-		expect(t, mustRun(t, client(withC(what)), scenarios.Config{}), checkers.Unknown,
+		expect(t, mustRun(t, client(withC(what)), runner.Config{}), checkers.Unknown,
 			`starts a thread or a process in C code, .*: main.go:\d+\n  main._Cfunc_`+what)
 	}
-	expect(t, mustRun(t, client(withC("crash")), scenarios.Config{}), checkers.Violated, `SIGSEGV.*main._Cfunc_crash`)
-	expect(t, mustRun(t, server(withC("assert")), scenarios.Config{}), checkers.Violated, `aborted.*_Cfunc_check.*getpid\(\) == 0`)
+	expect(t, mustRun(t, client(withC("crash")), runner.Config{}), checkers.Violated, `SIGSEGV.*main._Cfunc_crash`)
+	expect(t, mustRun(t, server(withC("assert")), runner.Config{}), checkers.Violated, `aborted.*_Cfunc_check.*getpid\(\) == 0`)
 }
 
-func server(c sim.Command) *scenarios.Scenario {
+func server(c sim.Command) *runner.Scenario {
 	return scenarios.New("server", func(w *sim.World) scenarios.Setup {
 		w.Program("server", c)
 		return scenarios.Setup{Faults: "calm"}
-	})
+	}).Inner()
 }

@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/clock"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -24,9 +25,9 @@ func TestClocksAgree(t *testing.T) {
 			w.At(at, func() { w.AdjustClock(id, setBack) })
 		}
 		return scenarios.Setup{Faults: "calm", Bound: time.Hour}
-	})
+	}).Inner()
 	for seed := range uint64(20) {
-		expect(t, mustRun(t, scenario, scenarios.Config{Seed: seed}), checkers.Holds, "")
+		expect(t, mustRun(t, scenario, runner.Config{Seed: seed}), checkers.Holds, "")
 		if output.String() != "done\n" {
 			t.Fatalf("seed %d:\n%s", seed, &output)
 		}

@@ -7,8 +7,9 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -16,7 +17,7 @@ func TestInputsHaveFilesThatARunDoesNotRead(t *testing.T) {
 	inputs := func(text string) string {
 		command := sim.Command{Executable: "true", Files: fstest.MapFS{"etc/settings": {Data: []byte(text)}}}
 		var out strings.Builder
-		friend.Of(mustRun(t, client(command), scenarios.Config{}).World).WriteInputs(&out)
+		host.Of((*engine.World)(mustRun(t, client(command), runner.Config{}).World)).WriteInputs(&out)
 		return out.String()
 	}
 	first, same, other := inputs("a"), inputs("a"), inputs("b")

@@ -14,8 +14,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -96,9 +96,9 @@ func TestServerIsStoppedKilledAndCrashed(t *testing.T) {
 
 func TestCrashIsAViolation(t *testing.T) {
 	probe := compile(t, "probe.c")
-	expect(t, mustRun(t, client(command(probe, "crash")), scenarios.Config{}), checkers.Violated,
+	expect(t, mustRun(t, client(command(probe, "crash")), runner.Config{}), checkers.Violated,
 		`panicked: signal: segmentation fault\n  crash\n    probe.c:\d+`)
-	expect(t, mustRun(t, client(command(probe, "abort")), scenarios.Config{}), checkers.Violated,
+	expect(t, mustRun(t, client(command(probe, "abort")), runner.Config{}), checkers.Violated,
 		`panicked: signal: aborted.*the last words`)
 }
 
@@ -137,7 +137,7 @@ func TestWhatCannotBeSimulatedIsUnknown(t *testing.T) {
 		{command(write(t, dir+"/nested", "#!"+dir+"/other\n")), `is a script too`},
 		{command(write(t, dir+"/wrapper", "#!/bin/sh\nexec /bin/true\n")), `starts another program: /bin/true. In place of a shell script`},
 	} {
-		expect(t, mustRun(t, client(test.Command), scenarios.Config{}), checkers.Unknown, test.want)
+		expect(t, mustRun(t, client(test.Command), runner.Config{}), checkers.Unknown, test.want)
 	}
 }
 
@@ -149,7 +149,7 @@ func TestMistakesInACommand(t *testing.T) {
 		"leave out Package":                {Executable: "true", Package: "./testdata/cgo"},
 		`want "0", "1" or nothing`:         {Package: "./testdata/cgo", CGOEnabled: "yes"},
 	} {
-		_, err := client(c).Run(t.Context(), scenarios.Config{})
+		_, err := client(c).Run(t.Context(), runner.Config{})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}
@@ -179,7 +179,7 @@ func TestScriptFindsTheModulesOfItsProject(t *testing.T) {
 func TestReplaySaysWhichFilesDiffer(t *testing.T) {
 	script := write(t, t.TempDir()+"/fails.py", "raise SystemExit(3)")
 	s := client(command(script))
-	repro := store.NewRepro(mustRun(t, s, scenarios.Config{}))
+	repro := store.NewRepro(mustRun(t, s, runner.Config{}))
 	files := fmt.Sprint(repro.Versions.Programs[0].NativeFiles())
 	for _, name := range []string{"fails.py@", "python3", "libc.so.6@", "ld-linux-x86-64.so.2@"} {
 		if !strings.Contains(files, name) {

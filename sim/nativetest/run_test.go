@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -32,14 +33,14 @@ func compile(t *testing.T, pattern string, flags ...string) string {
 }
 
 // client returns the world in which a command runs once.
-func client(c sim.Command) *scenarios.Scenario {
+func client(c sim.Command) *runner.Scenario {
 	return scenarios.New("client", func(w *sim.World) scenarios.Setup {
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm", Bound: time.Hour}
-	})
+	}).Inner()
 }
 
-func mustRun(t *testing.T, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+func mustRun(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
 	t.Helper()
 	r, err := s.Run(t.Context(), config)
 	if err != nil {
@@ -57,13 +58,13 @@ func outputOf(t *testing.T, c sim.Command, seed uint64) string {
 		c.Stdout = &output
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm", Bound: time.Hour}
-	}), scenarios.Config{Seed: seed})
+	}).Inner(), runner.Config{Seed: seed})
 	expect(t, r, checkers.Holds, "")
 	return output.String()
 }
 
 // expect checks the verdict of a run, and its reason or first violation.
-func expect(t *testing.T, r *scenarios.Result, verdict checkers.Verdict, pattern string) {
+func expect(t *testing.T, r *runner.Result, verdict checkers.Verdict, pattern string) {
 	t.Helper()
 	text := r.Reason
 	if len(r.Violations) > 0 {

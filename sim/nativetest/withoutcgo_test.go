@@ -13,34 +13,34 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 func TestProgramThatStartsAThreadInCIsBuiltWithout(t *testing.T) {
-	r := mustRun(t, client(sim.Command{Package: "./testdata/optional"}), scenarios.Config{})
+	r := mustRun(t, client(sim.Command{Package: "./testdata/optional"}), runner.Config{})
 	expect(t, r, checkers.Holds, "")
 	if store.VersionsOf(r).Programs[0].Cgo {
 		t.Error("the run names the build with C")
 	}
 
 	// The crash loop of the other build says nothing about the program.
-	expect(t, mustRun(t, server(sim.Command{Package: "./testdata/stub", Args: []string{"thread"}}), scenarios.Config{}),
+	expect(t, mustRun(t, server(sim.Command{Package: "./testdata/stub", Args: []string{"thread"}}), runner.Config{}),
 		checkers.Unknown, `without the C code of \S+/stub, because it starts a thread .* with.go:\d+.*not available`)
-	expect(t, mustRun(t, client(sim.Command{Package: "./testdata/optional", CGOEnabled: "1"}), scenarios.Config{}),
+	expect(t, mustRun(t, client(sim.Command{Package: "./testdata/optional", CGOEnabled: "1"}), runner.Config{}),
 		checkers.Unknown, `starts a thread or a process in C code`)
 }
 
 func TestCommandSaysHowItIsBuilt(t *testing.T) {
 	c := sim.Command{Package: "./testdata/stub"}
-	expect(t, mustRun(t, server(c), scenarios.Config{}), checkers.Holds, "")
+	expect(t, mustRun(t, server(c), runner.Config{}), checkers.Holds, "")
 	c.CGOEnabled = "0"
-	expect(t, mustRun(t, server(c), scenarios.Config{}), checkers.Violated, "this driver is not available")
+	expect(t, mustRun(t, server(c), runner.Config{}), checkers.Violated, "this driver is not available")
 }
 
 func TestEnvironmentWithoutCgo(t *testing.T) {
 	if os.Getenv("CGO_ENABLED") == "0" {
-		expect(t, mustRun(t, server(sim.Command{Package: "./testdata/stub"}), scenarios.Config{}), checkers.Unknown,
+		expect(t, mustRun(t, server(sim.Command{Package: "./testdata/stub"}), runner.Config{}), checkers.Unknown,
 			`without the C code of \S+/stub, because CGO_ENABLED is 0`)
 		return
 	}
@@ -56,7 +56,7 @@ func TestEnvironmentWithoutCgo(t *testing.T) {
 // A file from before programs were built with cgo does not say so, and its run had the build without.
 func TestSavedRunKeepsItsBuild(t *testing.T) {
 	s := server(sim.Command{Package: "./testdata/stub"})
-	repro := store.NewRepro(mustRun(t, s, scenarios.Config{}))
+	repro := store.NewRepro(mustRun(t, s, runner.Config{}))
 	for _, cgo := range []bool{true, false} {
 		repro.Versions.Programs[0].Cgo = cgo
 		replay, err := replayer.Exact(t.Context(), repro, s, false)

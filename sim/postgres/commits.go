@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/host"
 )
 
 // commit lets a backend go on that has waited for the disk, unless a fault comes first.
 func (n *node) commit(s *session) {
 	s.written = false // a crash at this point is one before the commit
-	n.env.Point(friend.DatabasePoints[0])
+	n.env.Point(host.DatabasePoints[0])
 	n.countForLosses(s)
 	f := s.losing
 	if f != nil && !f.after {
@@ -53,13 +53,13 @@ func (n *node) committed(s *session, writes pgserver.Writes) {
 		n.lose(s, f, "after its commit, which has succeeded but is never acknowledged")
 	}
 	n.checkInvariants()
-	n.env.Point(friend.DatabasePoints[1])
+	n.env.Point(host.DatabasePoints[1])
 }
 
 func (n *node) lose(s *session, f *commitLoss, when string) {
 	f.hit()
 	if s.transcript != nil {
-		friend.Of(n.world).NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
+		n.world.NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
 	}
 	s.abort()
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 )
@@ -58,7 +57,7 @@ func (s *session) abort() {
 }
 
 func (n *node) send(s *session, m pgwire.Message) {
-	friend.Of(n.world).HashBytes(m)
+	n.world.HashBytes(m)
 	s.stream(m)
 	s.streamed = 0
 }

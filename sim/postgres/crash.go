@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
@@ -88,7 +87,7 @@ func (n *node) recoverWith(loss pgserver.Loss) {
 		effects = append(effects, fmt.Sprintf("continues %s with %d instead of %d", c.Name, c.Next, c.Was))
 	}
 	if len(effects) > 0 {
-		friend.Of(n.world).NoteEffect(int(n.id), "recovery", strings.Join(effects, "; it "))
+		n.world.NoteEffect(int(n.id), "recovery", strings.Join(effects, "; it "))
 	}
 	n.log = log{}
 	n.unchecked = true

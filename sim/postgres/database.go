@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -14,7 +15,7 @@ import (
 type Database struct {
 	version, identity string // of the server, which is gone after the run
 
-	world   *sim.World
+	world   *host.Host
 	id      sim.NodeID
 	address address
 	server  *pgserver.Server // nil when the world is closed
@@ -36,7 +37,7 @@ type Database struct {
 	faults       faults
 	invariants   []invariant
 	unchecked    bool // they have not been checked since the last commit
-	transactions []*friend.Transaction
+	transactions []*host.Transaction
 }
 
 // Add adds a server to a world, and starts it. The URL is the one that its clients use, such as
@@ -45,8 +46,8 @@ type Database struct {
 //
 // If the server can't be started, the run ends with an error that says why.
 func Add(w *sim.World, url string, o Options) *Database {
-	d := newDatabase(w)
-	friend.Of(d.world).Prepare(func() error {
+	d := newDatabase(host.Of((*engine.World)(w)))
+	d.world.Prepare(func() error {
 		if err := d.prepare(url, &o); err != nil {
 			return fmt.Errorf("postgres: %w", err)
 		}
@@ -56,11 +57,11 @@ func Add(w *sim.World, url string, o Options) *Database {
 	return d
 }
 
-func newDatabase(w *sim.World) *Database { return &Database{world: w, numbers: make(map[int32]int)} }
+func newDatabase(w *host.Host) *Database { return &Database{world: w, numbers: make(map[int32]int)} }
 
 func (d *Database) addNode() {
-	d.id = d.world.AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
-	friend.Of(d.world).SetDatabase(int(d.id), friendDatabase{d})
+	d.id = (*sim.World)(d.world.World).AddNode(d.address.host, func() sim.Node { return &node{Database: d} })
+	d.world.SetDatabase(int(d.id), hosted{d})
 }
 
 func (d *Database) prepare(url string, o *Options) (err error) {
@@ -70,11 +71,11 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	if slices.ContainsFunc(d.world.Servers(), func(id sim.NodeID) bool { return d.world.Name(id) == d.address.host }) {
 		return fmt.Errorf("the world has a server called %s already: want another host in the URL", d.address.host)
 	}
-	config, err := o.config(d.address, friend.Of(d.world).Surroundings().Origin)
+	config, err := o.config(d.address, d.world.Surroundings().Origin)
 	if err != nil {
 		return err
 	}
-	m, inMigration := friend.Of(d.world).Purpose().(*migration)
+	m, inMigration := d.world.Purpose().(*migration)
 	switch {
 	case inMigration:
 		err = m.join(d, config, o)
@@ -97,20 +98,20 @@ func (d *Database) acquire(config pgserver.Config) (err error) {
 // ID returns the address of the server, for plans and scripts.
 func (d *Database) ID() sim.NodeID { return d.id }
 
-// A friendDatabase implements [friend.Database].
-type friendDatabase struct{ *Database }
+// A hosted implements [host.Database].
+type hosted struct{ *Database }
 
-// Transactions implements [friend.Database].
-func (d friendDatabase) Transactions() []*friend.Transaction { return d.transactions }
+// Transactions implements [host.Database].
+func (d hosted) Transactions() []*host.Transaction { return d.transactions }
 
-// Version implements [friend.Database].
-func (d friendDatabase) Version() string { return d.version }
+// Version implements [host.Database].
+func (d hosted) Version() string { return d.version }
 
-// Identity implements [friend.Database].
-func (d friendDatabase) Identity() string { return d.identity }
+// Identity implements [host.Database].
+func (d hosted) Identity() string { return d.identity }
 
-// Dump implements [friend.Database].
-func (d friendDatabase) Dump() ([]byte, error) {
+// Dump implements [host.Database].
+func (d hosted) Dump() ([]byte, error) {
 	if d.server == nil {
 		return nil, errors.New("its server has not started")
 	}
@@ -118,9 +119,9 @@ func (d friendDatabase) Dump() ([]byte, error) {
 	return d.server.Dump()
 }
 
-// Snapshot implements [friend.Database].
-func (d friendDatabase) Snapshot() (restore func()) {
-	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))
+// Snapshot implements [host.Database].
+func (d hosted) Snapshot() (restore func()) {
+	d.server.SetClock(d.world.Clock(int(d.id)))
 	restoreRows := d.server.Snapshot()
 	if restoreRows == nil {
 		return nil
@@ -132,8 +133,8 @@ func (d friendDatabase) Snapshot() (restore func()) {
 	}
 }
 
-// Close implements [friend.Database].
-func (d friendDatabase) Close() (again bool) {
+// Close implements [host.Database].
+func (d hosted) Close() (again bool) {
 	if d.server == nil {
 		return false
 	}
@@ -193,6 +194,6 @@ func (d *Database) checkServer(during string) {
 func (d *Database) refuse(why string) {
 	if !d.refused {
 		d.refused = true
-		friend.Of(d.world).Unsupported("postgres", "%s: %s", d.address.host, why)
+		d.world.Unsupported("postgres", "%s: %s", d.address.host, why)
 	}
 }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
 )
 
@@ -18,8 +18,8 @@ type failover struct {
 	silent bool // the old primary's machine is lost; otherwise it comes back as a standby
 }
 
-// FailOver implements [friend.Database].
-func (d friendDatabase) FailOver(silent bool, hit func()) (end func()) {
+// FailOver implements [host.Database].
+func (d hosted) FailOver(silent bool, hit func()) (end func()) {
 	if d.faults.failover != nil { // there is no primary that could fail
 		return func() {}
 	}
@@ -40,7 +40,7 @@ func (d friendDatabase) FailOver(silent bool, hit func()) (end func()) {
 
 // noteFailover adds a step of a failover to the trace, and lets the node act on it.
 func (d *Database) noteFailover(text string) {
-	friend.Of(d.world).NoteEffect(int(d.id), "failover", text)
+	d.world.NoteEffect(int(d.id), "failover", text)
 	if d.node != nil {
 		d.node.soon()
 	}
@@ -48,11 +48,11 @@ func (d *Database) noteFailover(text string) {
 
 // moveName lets new connections reach the new primary.
 func (d *Database) moveName(f *failover) {
-	former, fate := friend.Reachable, "stay on the old primary, which is read-only"
+	former, fate := host.Reachable, "stay on the old primary, which is read-only"
 	if f.silent {
-		former, fate = friend.Silent, "get no answer, for good"
+		former, fate = host.Silent, "get no answer, for good"
 	}
-	ip, moved := friend.Of(d.world).MoveName(int(d.id), former)
+	ip, moved := d.world.MoveName(int(d.id), former)
 	if moved {
 		d.noteFailover(fmt.Sprintf("now resolves to the new primary at %v, but open connections %s", ip, fate))
 		return
@@ -66,7 +66,7 @@ func (d *Database) silent() bool { return d.faults.failover != nil && d.faults.f
 
 // reachesStandby reports whether a new connection is one to an old primary.
 func (d *Database) reachesStandby(conn *tcp.Conn) bool {
-	return d.faults.failover != nil || friend.Of(d.world).IsFormerAddress(conn.Local().Addr())
+	return d.faults.failover != nil || d.world.IsFormerAddress(conn.Local().Addr())
 }
 
 // followFailover does what a failover has left to the node, which may have been paused or down.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/choice"
 )
 
@@ -43,18 +42,18 @@ func enlist[T any](list *[]*T, fault *T) (end func()) {
 	return func() { *list = slices.DeleteFunc(*list, func(other *T) bool { return other == fault }) }
 }
 
-// LoseCommit implements [friend.Database].
-func (d friendDatabase) LoseCommit(after bool, times int, hit func()) (end func()) {
+// LoseCommit implements [host.Database].
+func (d hosted) LoseCommit(after bool, times int, hit func()) (end func()) {
 	return enlist(&d.faults.losses, &commitLoss{after, times, hit})
 }
 
-// LimitSessions implements [friend.Database].
-func (d friendDatabase) LimitSessions(most int, hit func()) (end func()) {
+// LimitSessions implements [host.Database].
+func (d hosted) LimitSessions(most int, hit func()) (end func()) {
 	return enlist(&d.faults.limits, &limit{most, hit})
 }
 
-// Slow implements [friend.Database].
-func (d friendDatabase) Slow(rate uint32, longest time.Duration, hit func()) (end func()) {
+// Slow implements [host.Database].
+func (d hosted) Slow(rate uint32, longest time.Duration, hit func()) (end func()) {
 	remove := enlist(&d.faults.delays, &delay{choice.Rate(rate), longest, hit})
 	return func() {
 		remove()
@@ -67,8 +66,8 @@ func (d friendDatabase) Slow(rate uint32, longest time.Duration, hit func()) (en
 	}
 }
 
-// ShutDown implements [friend.Database].
-func (d friendDatabase) ShutDown() (end func()) {
+// ShutDown implements [host.Database].
+func (d hosted) ShutDown() (end func()) {
 	change := func(by int) {
 		if d.faults.shutDowns += by; d.node != nil {
 			d.node.soon()
@@ -83,7 +82,7 @@ func (n *node) full(s *session, open int) bool {
 	i := slices.IndexFunc(n.faults.limits, func(l *limit) bool { return open >= l.most })
 	if i >= 0 {
 		n.faults.limits[i].hit()
-		friend.Of(n.world).NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
+		n.world.NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
 	}
 	return i >= 0
 }

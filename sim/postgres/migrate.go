@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -48,7 +48,7 @@ type migration struct {
 }
 
 // runIn adds the program to a world, and runs it. The database keeps what it commits.
-func (m *migration) runIn(w *sim.World) error {
+func (m *migration) runIn(w *host.Host) error {
 	if m.Database == nil {
 		m.lend(newDatabase(w))
 		m.addNode()
@@ -56,18 +56,18 @@ func (m *migration) runIn(w *sim.World) error {
 		w.Restart(m.id)
 	}
 	m.command.Stdout = nil // which is for the runs
-	m.program = w.Program(m.address.host+"-migration", m.command)
+	m.program = w.Program(m.address.host+"-migration", host.Command(m.command))
 	for _, id := range w.Servers() { // what it writes is then in the past of each run
 		w.AdjustClock(id, func(c *clock.Clock, now time.Duration) { c.Jump(now, -24*time.Hour) })
 	}
 
 	// A server that the program has just woken may not be ready. Then the program is started again, as in a deployment.
 	err := m.run()
-	for errors.Is(err, errFailed) && friend.Of(w).WokeWithin(longestStart) {
+	for errors.Is(err, errFailed) && w.WokeWithin(longestStart) {
 		if !m.panicked() && len(w.Violations()) > 0 {
 			break
 		}
-		friend.Of(w).ForgetViolations()
+		w.ForgetViolations()
 		w.Kill(m.program)
 		w.RunFor(restartDelay)
 		w.Restart(m.program)
@@ -100,7 +100,7 @@ func (m *migration) run() error {
 		if m.needsOthers() {
 			return errNeedsOthers
 		}
-		mayWait := m.begun == 0 || friend.Of(w).WokeWithin(longestStart)
+		mayWait := m.begun == 0 || w.WokeWithin(longestStart)
 		if mayWait || m.server.Definitions() != definitions || slices.ContainsFunc(m.sessions, (*session).works) {
 			definitions, changed = m.server.Definitions(), w.Now()
 		}
@@ -111,7 +111,7 @@ func (m *migration) run() error {
 	case len(w.Violations()) > 0:
 		return m.failed(w.Violations()[0].Message)
 	case !running() && w.Endings(m.program)[earlier].Err != nil:
-		return m.failed(fmt.Sprintf("%v\n%s", w.Endings(m.program)[earlier].Err, friend.Of(w).LastOutput(int(m.program))))
+		return m.failed(fmt.Sprintf("%v\n%s", w.Endings(m.program)[earlier].Err, w.LastOutput(int(m.program))))
 	case m.begun == 0:
 		return m.timedOut()
 	}
@@ -141,7 +141,7 @@ func (m *migration) failed(how string) error {
 }
 
 func (m *migration) timedOut() error {
-	output := friend.Of(m.world).LastOutput(int(m.program))
+	output := m.world.LastOutput(int(m.program))
 	if m.begun == 0 {
 		return fmt.Errorf("the program has not connected to %s:%d: give it the URL of the database. %s",
 			m.address.host, m.address.port, output)

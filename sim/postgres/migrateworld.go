@@ -6,7 +6,6 @@ import (
 	"errors"
 	"sync"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/sim"
 )
@@ -21,7 +20,7 @@ var needingOthers sync.Map
 
 // acquireMigrated gets a server whose database a program has migrated.
 func (d *Database) acquireMigrated(config pgserver.Config, program sim.Command) error {
-	w := friend.Of(d.world)
+	w := d.world
 	idWithOthers := config.MigrateID + " among the servers of " + w.Surroundings().Origin
 	_, needsOthers := needingOthers.Load(idWithOthers)
 	if !needsOthers || !w.CanRebuild() {
@@ -46,12 +45,12 @@ func (d *Database) acquireMigrated(config pgserver.Config, program sim.Command) 
 
 // needsOthers reports whether the migration has to start over with the other servers.
 func (m *migration) needsOthers() bool {
-	return friend.Of(m.target.world).CanRebuild() && !m.target.rebuilt && len(m.missingNames()) > 0
+	return m.target.world.CanRebuild() && !m.target.rebuilt && len(m.missingNames()) > 0
 }
 
 // missingNames returns those that the program has looked up in vain.
 func (m *migration) missingNames() []string {
-	return friend.Of(m.world).Startup().Nodes[m.program].Names
+	return m.world.Startup().Nodes[m.program].Names
 }
 
 // join gives a server to a database that the test adds to the world of the migration.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/internal/tcp"
@@ -44,7 +43,7 @@ func (n *node) Start(env sim.Env) {
 	}
 	env.Log("PostgreSQL %s starts", n.server.Version())
 	n.salt = env.Rand(saltTopic).N(1 << 62)
-	n.stack = tcp.New(host{n}, n.boots*golden)
+	n.stack = tcp.New(tcpHost{n}, n.boots*golden)
 	if n.boots == 1 && n.faults.shutDowns == 0 {
 		n.listen(0)
 	}
@@ -71,17 +70,17 @@ func (n *node) Receive(from sim.NodeID, m sim.Message) {
 	}
 }
 
-// A host implements [tcp.Host].
-type host struct{ n *node }
+// A tcpHost implements [tcp.Host].
+type tcpHost struct{ n *node }
 
-func (h host) Send(s *tcp.Segment) {
+func (h tcpHost) Send(s *tcp.Segment) {
 	if !h.n.silent() {
 		h.n.env.Send(h.n.peers[s.To.Addr()], s)
 	}
 }
 
-func (h host) Elapsed() time.Duration { return h.n.env.Elapsed() }
-func (h host) NewTimer(f func()) tcp.Timer {
+func (h tcpHost) Elapsed() time.Duration { return h.n.env.Elapsed() }
+func (h tcpHost) NewTimer(f func()) tcp.Timer {
 	return h.n.env.NewTimer(func() {
 		f()
 		h.n.serve()
@@ -89,10 +88,10 @@ func (h host) NewTimer(f func()) tcp.Timer {
 }
 
 // Reset resets the connection of a segment that the server does not receive.
-func (d friendDatabase) Reset(lost *tcp.Segment) {
+func (d hosted) Reset(lost *tcp.Segment) {
 	n := d.node
 	if _, known := n.peers[lost.From.Addr()]; known {
-		host{n}.NewTimer(func() { n.stack.Reset(lost) }).Reset(0)
+		tcpHost{n}.NewTimer(func() { n.stack.Reset(lost) }).Reset(0)
 	}
 }
 
@@ -116,7 +115,7 @@ func (n *node) serve() {
 	for n.listener != nil && n.listener.Ready() {
 		conn := n.listener.Accept()
 		peer := n.peers[conn.Remote().Addr()]
-		s := &session{conn: conn, remote: conn.Remote(), peer: peer, life: friend.Of(n.world).Life(int(peer))}
+		s := &session{conn: conn, remote: conn.Remote(), peer: peer, life: n.world.Life(int(peer))}
 		s.standby = n.reachesStandby(conn)
 		s.keepAlive(pgserver.TCP{})
 		n.sessions = append(n.sessions, s)

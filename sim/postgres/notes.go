@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
 )
 
@@ -30,15 +30,15 @@ func (d *Database) nameOf(s *session) string {
 // note adds a line about a session to the trace and to its transaction.
 func (d *Database) note(s *session, wrote, troubled bool, line pgwire.Line) {
 	t := d.transactionOf(s)
-	t.Events = append(t.Events, friend.Of(d.world).Note(int(d.id), int(s.peer), friend.SQL, d.nameOf(s)+": "+line.Brief))
-	t.Statements = append(t.Statements, friend.Statement{SQL: line.SQL, Outcome: line.Outcome, Troubled: troubled})
+	t.Events = append(t.Events, d.world.Note(int(d.id), int(s.peer), host.SQL, d.nameOf(s)+": "+line.Brief))
+	t.Statements = append(t.Statements, host.Statement{SQL: line.SQL, Outcome: line.Outcome, Troubled: troubled})
 	t.Wrote, t.Troubled = t.Wrote || wrote, t.Troubled || troubled
 }
 
 // transactionOf returns the record of the current transaction of a session, which it begins if there is none.
-func (d *Database) transactionOf(s *session) *friend.Transaction {
+func (d *Database) transactionOf(s *session) *host.Transaction {
 	if s.transaction == nil {
-		s.transaction = &friend.Transaction{Client: s.remote, Session: s.number, Standby: s.standby}
+		s.transaction = &host.Transaction{Client: s.remote, Session: s.number, Standby: s.standby}
 		d.transactions = append(d.transactions, s.transaction)
 	}
 	return s.transaction
@@ -156,14 +156,14 @@ func (n *node) noteUnsimulated(s *session) {
 		return
 	}
 	n.unsimulated = append(n.unsimulated, what)
-	friend.Of(n.world).Count("", evidence.Unsimulated(what+" of PostgreSQL"), 1)
+	n.world.Examined.Count("", evidence.Unsimulated(what+" of PostgreSQL"), 1)
 	if s.transcript != nil {
 		n.note(s, false, true, pgwire.Remark("has used "+what+", which is not simulated"))
 	}
 }
 
 // Slowdowns says why the run has a real server of its own, if it has.
-func (d friendDatabase) Slowdowns() (all []evidence.Slowdown) {
+func (d hosted) Slowdowns() (all []evidence.Slowdown) {
 	if d.server == nil || !d.server.Own() {
 		return nil
 	}
@@ -243,7 +243,7 @@ func (n *node) Status() string {
 
 // abandoned explains a transaction whose client has gone without a word.
 func (n *node) abandoned(s *session) string {
-	if friend.Of(n.world).Life(int(s.peer)) == s.life || s.due() != never {
+	if n.world.Life(int(s.peer)) == s.life || s.due() != never {
 		return ""
 	}
 	return " of a client that has crashed (only idle_in_transaction_session_timeout or tcp_keepalives_idle would end it)"

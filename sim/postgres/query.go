@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 )
@@ -36,7 +35,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 	if d.server == nil {
 		return nil, nil, errClosed
 	}
-	if friend.Of(d.world).InProgram() {
+	if d.world.InProgram() {
 		return nil, nil, errors.New("Query was called on a machine, which must use a driver: call it outside of Run")
 	}
 	texts := make([][]byte, len(args))
@@ -54,7 +53,7 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 	if !d.world.Up(d.id) {
 		d.cutOff() // and their locks
 	}
-	d.server.SetClock(friend.Of(d.world).Clock(int(d.id)))
+	d.server.SetClock(d.world.Clock(int(d.id)))
 	columns, rows, err = d.server.Query(sql, texts...)
 	d.checkServer("")
 	if d.node != nil && d.signaled() { // the query has waited for a lock, and so may have been in the way of another
@@ -73,7 +72,7 @@ type invariant struct{ what, sql string }
 // The explanation of the failure shows the transactions that mention the first value of the first row. If the query
 // fails, the verdict is unknown.
 func (d *Database) Never(what, sql string) {
-	if friend.Of(d.world).Purpose() != nil { // the world of a migration, which has no schema yet
+	if d.world.Purpose() != nil { // the world of a migration, which has no schema yet
 		return
 	}
 	d.invariants, d.unchecked = append(d.invariants, invariant{what, sql}), true
@@ -83,7 +82,7 @@ func (d *Database) Never(what, sql string) {
 // countCommits adds to the evidence of the invariants. Without a commit, they have only seen what the migrations made.
 func (d *Database) countCommits(n uint64) {
 	if len(d.invariants) > 0 {
-		friend.Of(d.world).Count("Never of "+d.address.host, evidence.Commits, n)
+		d.world.Examined.Count("Never of "+d.address.host, evidence.Commits, n)
 	}
 }
 
@@ -110,8 +109,8 @@ func (d *Database) checkInvariants() {
 	}
 }
 
-// End implements [friend.Database]. It also checks the invariants that a lock has kept from being checked.
-func (d friendDatabase) End() {
+// End implements [host.Database]. It also checks the invariants that a lock has kept from being checked.
+func (d hosted) End() {
 	if d.checkLogins(); d.server == nil || len(d.invariants) == 0 {
 		return
 	}

@@ -5,9 +5,9 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
@@ -59,10 +59,10 @@ type session struct {
 	asynchronous bool        // a crash can take it back
 	written      bool        // the disk has it, though the backend still waits for that news
 
-	transcript  *pgwire.Transcript  // nil unless the run is recorded
-	transaction *friend.Transaction // nil between two
-	waitedFor   string              // as last noted
-	advisory    []string            // the keys of the advisory locks that it had after its last request, if the run is recorded
+	transcript  *pgwire.Transcript // nil unless the run is recorded
+	transaction *host.Transaction  // nil between two
+	waitedFor   string             // as last noted
+	advisory    []string           // the keys of the advisory locks that it had after its last request, if the run is recorded
 }
 
 // A timeout of a backend ends on the monotonic clock, so that a jump of the wall clock does not keep a lock for long.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 )
@@ -108,7 +107,7 @@ func (n *node) open(s *session) {
 	}
 	n.numbers[s.backend.PID()] = s.number
 	if n.world.Trace() != nil {
-		s.transcript = &pgwire.Transcript{Checksums: friend.Of(n.world).RecordsCalls()}
+		s.transcript = &pgwire.Transcript{Checksums: n.world.Calls}
 	}
 	s.holds = s.backend.Holds()
 	s.pending, s.prepared = 1, make(map[string]string)

@@ -23,7 +23,8 @@ import (
 	"sync"
 	"testing/fstest"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -44,7 +45,7 @@ func AddSentinel(w *sim.World, name string, settings ...string) sim.NodeID {
 
 func add(w *sim.World, name string, c sim.Command) sim.NodeID {
 	id := w.Program(name, c)
-	friend.Of(w).SetStock(id)
+	host.Of((*engine.World)(w)).SetStock(id)
 	return id
 }
 
@@ -53,7 +54,7 @@ func command(w *sim.World, settings []string) sim.Command {
 	const directory = "var/lib/redis"
 	executable, err := installed()
 	if err != nil {
-		friend.Of(w).Prepare(func() error { return err }) // which ends the run with it
+		host.Of((*engine.World)(w)).Prepare(func() error { return err }) // which ends the run with it
 	}
 
 	// Later lines replace earlier ones. The last ones suit the machine, whatever a file from production says.

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 )
 
@@ -21,12 +22,12 @@ type trial struct {
 	*testing.T
 	field    string
 	witness  *witness
-	scenario *scenarios.Scenario
+	scenario *runner.Scenario
 }
 
 func newTrial(t *testing.T, field string, hasField bool) *trial {
 	w := &witness{path: filepath.Join(t.TempDir(), "observations")}
-	return &trial{t, field, w, scenarios.New(scenarioID, world(field, hasField, w))}
+	return &trial{t, field, w, scenarios.New(scenarioID, world(field, hasField, w)).Inner()}
 }
 
 const scenarioID = "ring"

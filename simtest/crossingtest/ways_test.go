@@ -15,13 +15,15 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/cli"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/playground"
 	"seedbed.example/internal/teach/whatif"
@@ -58,7 +60,7 @@ func ways() map[string]way {
 // hunt returns the way of a strategy, or of the default search for "".
 func hunt(id string) way {
 	return func(t *trial) (string, bool) {
-		h := explore.Hunt{Scenario: t.scenario, Config: scenarios.Config{Mixed: true}, Strategy: id, Seeds: seeds, Workers: 1}
+		h := explore.Hunt{Scenario: t.scenario, Config: runner.Config{Mixed: true}, Strategy: id, Seeds: seeds, Workers: 1}
 		switch id {
 		case "sweep", "exhaustive":
 			h.Seeds, h.Depth = 0, 1
@@ -83,7 +85,7 @@ func hunt(id string) way {
 func corpusFor(t *trial) *replayer.Corpus {
 	search, dir := newTrial(t.T, t.field, true), t.TempDir()
 	for seed := range uint64(seeds) {
-		result := search.mustRun(scenarios.Config{Seed: seed, Mixed: true})
+		result := search.mustRun(runner.Config{Seed: seed, Mixed: true})
 		if search.complaint() != "" {
 			continue
 		}
@@ -99,7 +101,7 @@ func corpusFor(t *trial) *replayer.Corpus {
 	return corpus
 }
 
-func (t *trial) mustRun(config scenarios.Config) *scenarios.Result {
+func (t *trial) mustRun(config runner.Config) *runner.Result {
 	result, err := t.scenario.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -108,10 +110,10 @@ func (t *trial) mustRun(config scenarios.Config) *scenarios.Result {
 }
 
 // listOf returns the configuration of a run that follows the steps of the run without faults.
-func listOf(t *trial) scenarios.Config {
-	config := scenarios.Config{Mixed: true, Plan: faults.Plan{}, Steps: &steplist.List{Observe: true}}
+func listOf(t *trial) runner.Config {
+	config := runner.Config{Mixed: true, Plan: faults.Plan{}, Steps: &steplist.List{Observe: true}}
 	observed := newTrial(t.T, t.field, true).mustRun(config)
-	config.Steps = &steplist.List{Steps: steplist.StepsOf(friend.Of(observed.World).Taken())}
+	config.Steps = &steplist.List{Steps: steplist.StepsOf(conduct.Of((*engine.World)(observed.World)).Taken())}
 	return config
 }
 
@@ -167,7 +169,7 @@ func play(t *trial) (string, bool) {
 			NotTested []string
 		}
 	}
-	t.decode(playground.Answer(t.Context(), []*scenarios.Scenario{t.scenario}, []byte(request), nil), &answer)
+	t.decode(playground.Answer(t.Context(), []*runner.Scenario{t.scenario}, []byte(request), nil), &answer)
 	return answer.Error + notTested(answer.Stage.NotTested), answer.Stage.Outcome == "holds"
 }
 

@@ -24,33 +24,11 @@ func NewRecording(names Names) *Recording {
 	}
 }
 
-// Name returns what the scenario calls a server or a client, such as "broker". Outside of a recorded run it returns
-// a text such as "node 1".
-func Name[ID ~uint64](env Env, node ID) string {
-	r := recordingOf(env)
-	if r == nil {
-		return fmt.Sprintf("node %v", node)
-	}
-	return r.names(uint64(node))
-}
+// Name returns the name of the server or client at an address.
+func (r *Recording) Name(node uint64) string { return r.names(node) }
 
-// NamesOf is [Name] for several servers.
-func NamesOf[ID ~uint64](env Env, nodes []ID) []string {
-	names := make([]string, len(nodes))
-	for i, node := range nodes {
-		names[i] = Name(env, node)
-	}
-	return names
-}
-
-// CaptionWith makes caption describe the messages of a recorded run. It is for texts that a String method can't give,
-// because they name a server or decode what another package carries. A run has one caption, the last that was set.
-func CaptionWith(env Env, caption Caption) {
-	r := recordingOf(env)
-	if r != nil {
-		r.caption = caption
-	}
-}
+// SetCaption replaces the caption of the run.
+func (r *Recording) SetCaption(caption Caption) { r.caption = caption }
 
 // Caption returns the text that the run's caption has for a value, or "". The recording may be nil.
 func (r *Recording) Caption(v any) string {
@@ -71,11 +49,4 @@ func Result(value string, found, applied bool) string {
 	default:
 		return "done, no value"
 	}
-}
-
-func recordingOf(env Env) *Recording {
-	if simulated, ok := env.(interface{ easel() *Easel }); ok {
-		return simulated.easel().recording
-	}
-	return nil
 }

@@ -5,33 +5,6 @@ import (
 	"time"
 )
 
-// An Env is the sim.Env or the *sim.Process of a server.
-type Env interface {
-	Log(format string, args ...any)
-}
-
-// An Easel holds the function that draws a server. The environments of a simulation embed one, and others don't.
-type Easel struct {
-	draw      func(*Sketch)
-	recording *Recording // nil unless the run is recorded
-}
-
-// NewEasel returns the easel of a server that starts. The recording is nil if the run has none.
-func NewEasel(r *Recording) Easel { return Easel{recording: r} }
-
-func (e *Easel) easel() *Easel { return e }
-
-// Attach makes draw describe a server after each of its handlers, until it goes down. Draw must not change the server.
-// It is called only in recorded runs of a simulation.
-func Attach(env Env, draw func(*Sketch)) {
-	if simulated, ok := env.(interface{ easel() *Easel }); ok {
-		simulated.easel().draw = draw
-	}
-}
-
-// Attached returns the function that was attached to an easel, or nil.
-func Attached(e Easel) func(*Sketch) { return e.draw }
-
 // A Recording has what reports show of a run beyond its trace.
 type Recording struct {
 	Cuts  []Cut

@@ -45,7 +45,7 @@ func (r *reader) typeInfo(t reflect.Type) *typeInfo {
 		return info
 	}
 	info = &typeInfo{
-		isNodeID:  t.Name() == "NodeID" && t.PkgPath() == module.Path+"/sim",
+		isNodeID:  t.Name() == "NodeID" && t.PkgPath() == module.Path+"/internal/engine",
 		isTime:    t == reflect.TypeFor[time.Time]() || t == reflect.TypeFor[time.Duration](),
 		hasString: t.Implements(reflect.TypeFor[fmt.Stringer]()) || t.Implements(reflect.TypeFor[error]()),
 	}
@@ -138,7 +138,7 @@ var (
 		pgregory.net/rapid go.uber.org/zap github.com/sirupsen/logrus github.com/rs/zerolog github.com/prometheus
 		google.golang.org/protobuf/internal`)
 	ownMachinery = strings.Fields(`sim sim/choice sim/faults sim/live sim/postgres sim/redis clock network storage scenarios
-		protocols/wal internal/base/batch internal/base/friend`)
+		protocols/wal internal/base/batch internal/engine internal/host internal/runner`)
 )
 
 func isMachinery(t reflect.Type) bool {

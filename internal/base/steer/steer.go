@@ -45,18 +45,3 @@ func (s *Script) Server(client int) (server int) {
 	}
 	return server
 }
-
-// A Message selects a message that has been sent, and neither delivered nor dropped.
-type Message struct {
-	From, To int
-	Name     string        // of its type
-	Sent     time.Duration // 0 for any time
-	Skip     int           // how many older ones that fit are passed over
-}
-
-// Messages changes what becomes of messages now. An error says why nothing has changed.
-type Messages interface {
-	Drop(Message) error
-	Deliver(Message) error
-	Delay(m Message, by time.Duration) error
-}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/rpc"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -20,27 +20,27 @@ var KeyValueFunctions = []history.Function{
 }
 
 // StoreParameters returns the parameters of every scenario of a store.
-func StoreParameters(nodes scenarios.Parameter) []scenarios.Parameter {
-	keys := scenarios.Size("keys", "keys that the clients share", 3, 1, 1000)
+func StoreParameters(nodes runner.Parameter) []runner.Parameter {
+	keys := runner.Size("keys", "keys that the clients share", 3, 1, 1000)
 	return slices.Insert(ClientParameters(nodes, 5, 200), 3, keys)
 }
 
 // ClientParameters returns the parameters of every scenario, with the default
 // numbers of clients and operations.
-func ClientParameters(nodes scenarios.Parameter, clients, operations int) []scenarios.Parameter {
-	return []scenarios.Parameter{
+func ClientParameters(nodes runner.Parameter, clients, operations int) []runner.Parameter {
+	return []runner.Parameter{
 		nodes,
-		scenarios.Size("clients", "clients that send operations at the same time", clients, 1, 50),
-		scenarios.Size("operations", "operations of all clients together", operations, 1, 100_000),
-		scenarios.Duration("span", "length of the phase in which faults are injected", 5*time.Second, 10*time.Millisecond, time.Hour),
-		scenarios.Duration("bound", "how long clients may wait for an answer after it", 30*time.Second, 10*time.Second, time.Hour),
-		scenarios.Faults("swarm"),
+		runner.Size("clients", "clients that send operations at the same time", clients, 1, 50),
+		runner.Size("operations", "operations of all clients together", operations, 1, 100_000),
+		runner.Duration("span", "length of the phase in which faults are injected", 5*time.Second, 10*time.Millisecond, time.Hour),
+		runner.Duration("bound", "how long clients may wait for an answer after it", 30*time.Second, 10*time.Second, time.Hour),
+		runner.Faults("swarm"),
 	}
 }
 
 // ClientTimeouts draws the timeouts of this run's clients, and how often they retry.
 // With tuning=fixed they are the defaults.
-func ClientTimeouts(w *sim.World, values scenarios.Values) (timeouts rpc.Timeouts, retries int) {
+func ClientTimeouts(w *sim.World, values runner.Values) (timeouts rpc.Timeouts, retries int) {
 	draw := Tuning(w, values, "clients")
 	timeouts = rpc.Timeouts{
 		Try:       []time.Duration{100, 20, 5}[draw.N(3)] * time.Millisecond,
@@ -53,7 +53,7 @@ func ClientTimeouts(w *sim.World, values scenarios.Values) (timeouts rpc.Timeout
 // CheckStore returns a check that the history is linearizable by a model, and that
 // acknowledged writes are durable.
 func CheckStore(w *sim.World, model string) func() (checkers.Verdict, []checkers.Violation) {
-	linearizable := scenarios.Linearizable(w, model)
+	linearizable := runner.Linearizable(w, model)
 	return func() (checkers.Verdict, []checkers.Violation) {
 		verdict, found := linearizable()
 		if verdict != checkers.Holds {

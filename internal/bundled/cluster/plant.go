@@ -1,7 +1,8 @@
 package cluster
 
 import (
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 )
@@ -9,7 +10,7 @@ import (
 // Plant plants a mistake in rules that are otherwise final. It takes the mistake out again in the middle of a run that
 // asks for that, which is how a page finds the step in which the mistake acts.
 func Plant[Rules any](w *sim.World, mistakes mistake.List[Rules], id string, rules *Rules) {
-	event := friend.Of(w).Surroundings().RepairAfter
+	event := host.Of((*engine.World)(w)).Surroundings().RepairAfter
 	if event > 0 {
 		correct := *rules
 		w.AfterEach(func() {

@@ -3,12 +3,12 @@ package cluster
 import (
 	"fmt"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // ServerIDs returns the addresses of the servers that the parameter nodes counts.
-func ServerIDs(values scenarios.Values) (ids []sim.NodeID) {
+func ServerIDs(values runner.Values) (ids []sim.NodeID) {
 	for i := range values.Int("nodes") {
 		ids = append(ids, sim.NodeID(i+1))
 	}

@@ -6,29 +6,30 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/bundled/cluster"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/raft/kv"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
 // New returns the scenario of a replicated key-value store on Raft.
-func New() *scenarios.Scenario {
-	return cluster.General(&scenarios.Scenario{
+func New() *runner.Scenario {
+	return cluster.General(&runner.Scenario{
 		ID:       "raft",
 		Summary:  "a replicated key-value store on Raft: linearizable, durable and live under every fault",
 		Model:    "kv",
 		Checkers: []string{"linearizability", "durability", "invariants", "liveness"},
-		Parameters: append(cluster.StoreParameters(scenarios.Nodes(5, 1, 9)),
-			scenarios.OneOf("reads", "how a leader confirms that it still leads before it answers a read", "index", "lease", "log"),
-			scenarios.Size("snapshot", "applied entries between two snapshots", 40, 1, 1_000_000),
-			scenarios.OneOf("tuning", "timeouts and sizes of batches, windows and chunks: drawn for each run, drawn with batches and windows of one, or fixed", "swarm", "small", "fixed"),
-			scenarios.OneOf("membership", "replace servers and transfer leadership while clients are active", "no", "yes"),
-			scenarios.OneOf("invariants", "check what each message promises, also after a power failure, with package invariant", "no", "yes"),
+		Parameters: append(cluster.StoreParameters(runner.Nodes(5, 1, 9)),
+			runner.OneOf("reads", "how a leader confirms that it still leads before it answers a read", "index", "lease", "log"),
+			runner.Size("snapshot", "applied entries between two snapshots", 40, 1, 1_000_000),
+			runner.OneOf("tuning", "timeouts and sizes of batches, windows and chunks: drawn for each run, drawn with batches and windows of one, or fixed", "swarm", "small", "fixed"),
+			runner.OneOf("membership", "replace servers and transfer leadership while clients are active", "no", "yes"),
+			runner.OneOf("invariants", "check what each message promises, also after a power failure, with package invariant", "no", "yes"),
 		),
 		Mistakes: raft.Mistakes().Mistakes(),
 		Build:    buildRaft,
@@ -38,16 +39,16 @@ func New() *scenarios.Scenario {
 // raftCluster is the cluster of one run.
 type raftCluster struct {
 	world     *sim.World
-	values    scenarios.Values
+	values    runner.Values
 	nodes     []sim.NodeID
 	recovered bool // the faults have ended
 }
 
-func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
+func buildRaft(w *sim.World, values runner.Values, planted string) runner.Setup {
 	c := &raftCluster{world: w, values: values}
 	w.DescribeWith(kv.Describe)
 	rules := raft.Correct()
-	script := friend.Of(w).Surroundings().Script
+	script := host.Of((*engine.World)(w)).Surroundings().Script
 	if script != nil && script.NoCheckQuorum {
 		rules.StepDownWithoutQuorum = false
 	}
@@ -60,9 +61,9 @@ func buildRaft(w *sim.World, values scenarios.Values, planted string) scenarios.
 	if values["membership"] == "yes" {
 		w.Go("operator", c.operator)
 	}
-	return scenarios.Setup{
-		Workload: scenarios.Workload{
-			Store: func(p *sim.Process) scenarios.Store {
+	return runner.Setup{
+		Workload: runner.Workload{
+			Store: func(p *sim.Process) runner.Store {
 				client := kv.NewClient(p, c.nodes)
 				client.Timeouts = timeouts
 				return client

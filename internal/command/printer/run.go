@@ -8,22 +8,22 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // RunTitle prints what has run, and its verdict.
-func (p Printer) RunTitle(r *scenarios.Result) {
+func (p Printer) RunTitle(r *runner.Result) {
 	fmt.Fprintf(p.Out, "%s, seed %d: %s\n", Title(r.Scenario, r.Config.Mistake), r.Config.Seed, p.Verdict(r.Verdict, r.Reason))
 }
 
 // RunNumbers prints the numbers of a run that took the real time wall.
-func (p Printer) RunNumbers(r *scenarios.Result, wall time.Duration) {
+func (p Printer) RunNumbers(r *runner.Result, wall time.Duration) {
 	fmt.Fprintf(p.Out, "\n%s events, %s messages, %s operations, %s simulated in %s, trace hash %v\n",
 		prose.Large(r.Counts.Events), prose.Large(r.Counts.Messages), prose.Large(r.Operations), Duration(r.Simulated), Duration(wall), r.Hash)
 }
 
 // Lead prints the cause of a failure whose violation is only a symptom.
-func (p Printer) Lead(r *scenarios.Result, neighbors []explain.Neighbor) {
+func (p Printer) Lead(r *runner.Result, neighbors []explain.Neighbor) {
 	lead := explain.Lead(r, neighbors...)
 	if lead != "" {
 		fmt.Fprintf(p.Out, "\n%s\n", Indent(prose.Shorten(lead)))
@@ -31,7 +31,7 @@ func (p Printer) Lead(r *scenarios.Result, neighbors []explain.Neighbor) {
 }
 
 // Explanation prints how a recorded run happened, and the mistake planted in it unless the scenario is nil.
-func (p Printer) Explanation(scenario *scenarios.Scenario, r *scenarios.Result, neighbors []explain.Neighbor) {
+func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, neighbors []explain.Neighbor) {
 	explanation := explain.Run(r, neighbors...)
 	if explanation.Headline != "" {
 		checker, message, _ := strings.Cut(explanation.Headline, ": ")

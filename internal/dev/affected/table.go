@@ -91,7 +91,7 @@ func stepsOf(t *tree) []step {
 			files: []string{"README.md", "docs", frozen, "internal/teach/maelstrom"}},
 		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command},
 			files: []string{repros, frozen, "docs/course", "examples/flaws/testdata"}},
-		{name: "hunts", builds: []string{command}, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "scenarios/builtin/testdata"}},
+		{name: "hunts", builds: []string{command}, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/bundled/testdata"}},
 		{name: "fuzz", tests: []string{"."}, having: "func Fuzz", files: []string{".ci/fuzz"}},
 		{name: "redis", tests: []string{"examples/redis", "integrations/native"}, builds: []string{tool}},
 		{name: "fleet", tests: []string{"fleet"}, builds: []string{command}, files: []string{frozen, "sim/machinetest/testdata"}},

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	fault "seedbed.example/sim/faults"
 )
@@ -79,17 +79,17 @@ func (p *pinger) Receive(sim.NodeID, sim.Message) { p.heard++ }
 
 func pingers(t *testing.T, n int) runTab {
 	t.Helper()
-	scenario := scenarios.New("ring", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("ring", func(w *sim.World) runner.Setup {
 		for i := range n {
 			w.AddNode(fmt.Sprint("n", i+1), func() sim.Node { return &pinger{peers: n} })
 		}
 		w.Go("waiter", func(p *sim.Process) { p.Sleep(time.Second) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	during := func(f fault.Fault) fault.Entry {
 		return fault.Entry{At: 350 * time.Millisecond, For: 300 * time.Millisecond, Fault: f}
 	}
-	return openRun(t, runPage(t, scenario, scenarios.Config{Plan: fault.Plan{
+	return openRun(t, runPage(t, scenario, runner.Config{Plan: fault.Plan{
 		during(fault.OneWay{From: []sim.NodeID{2}, To: []sim.NodeID{1}}),
 		during(fault.Crash{Nodes: []sim.NodeID{3}}), during(fault.Pause{Node: 4}),
 	}}))

@@ -9,22 +9,22 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/triage"
 	pages "seedbed.example/internal/report/page"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 
 func TestPageSwitchesBetweenAFailureAndItsNeighbors(t *testing.T) {
-	s := scenarios.New("pair", func(w *sim.World) scenarios.Setup {
+	s := runner.New("pair", func(w *sim.World) runner.Setup {
 		a := w.Serve("a", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 		b := w.Serve("b", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 		w.At(2*time.Second, func() { w.Always("a server is up", w.Up(a) || w.Up(b)) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	plan := faults.Plan{{At: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1, 2}}}}
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	r, err := s.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,18 +76,18 @@ func TestPageOfARecordedHistory(t *testing.T) {
 }
 
 func TestPageHasEachCauseAndKeepsTheirBarsApart(t *testing.T) {
-	s := scenarios.New("five", func(w *sim.World) scenarios.Setup {
+	s := runner.New("five", func(w *sim.World) runner.Setup {
 		for _, name := range []string{"a", "b", "c", "d", "e"} {
 			w.Serve(name, func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 		}
 		w.At(2*time.Second, func() { w.Always("a server is up", slices.ContainsFunc(w.Servers(), w.Up)) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	var plan faults.Plan
 	for node := range sim.NodeID(5) {
 		plan = append(plan, faults.Entry{At: time.Duration(node+1) * 300 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{node + 1}}})
 	}
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	r, err := s.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,7 +115,7 @@ type (
 )
 
 func TestOldLossDoesNotCrossOutAMessageThatArrives(t *testing.T) {
-	s := scenarios.New("loss", func(w *sim.World) scenarios.Setup {
+	s := runner.New("loss", func(w *sim.World) runner.Setup {
 		w.Serve("a", func(p *sim.Process) {
 			p.Send(2, prepare{})
 			p.Sleep(time.Second)
@@ -127,13 +127,13 @@ func TestOldLossDoesNotCrossOutAMessageThatArrives(t *testing.T) {
 			p.Always("it is prepared first", first == prepare{})
 			p.Sleep(sim.MaxTime)
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	plan, err := faults.ReadPlan(strings.NewReader(`[{"at":"0s","fault":"loss","rate":"100%","kinds":["prepare"]}]`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	tab := openRun(t, runPage(t, s, scenarios.Config{Plan: plan}))
+	tab := openRun(t, runPage(t, s, runner.Config{Plan: plan}))
 	tab.shows(".cluster .chosen", "commit")
 	tab.holds("all('.cluster .earlier').length === 0")
 	tab.value("viewer.seek(5e8)")

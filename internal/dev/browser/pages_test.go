@@ -10,17 +10,17 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
-func bundled(t *testing.T, id string) *scenarios.Scenario {
+func bundled(t *testing.T, id string) *runner.Scenario {
 	t.Helper()
-	s, err := builtin.Find(id)
+	s, err := bundled.Find(id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -172,7 +172,7 @@ func (n *teller) Status() string                  { return n.text }
 
 func TestUsersTextStaysText(t *testing.T) {
 	const text = `</script><b id="made">"&amp;%20#`
-	scenario := &scenarios.Scenario{ID: text, Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+	scenario := &runner.Scenario{ID: text, Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 		server := w.AddNode(text, func() sim.Node { return &teller{text} })
 		w.Go(text+"2", func(p *sim.Process) {
 			p.Send(server, text)
@@ -180,9 +180,9 @@ func TestUsersTextStaysText(t *testing.T) {
 			p.Log("%s", text)
 			p.Always(text, false)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	}}
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{}, chart.Section{
+	tab := openRun(t, runPage(t, scenario, runner.Config{}, chart.Section{
 		Title: text, Text: text, Figures: []chart.Figure{{Name: text, Value: text}},
 		Charts: []chart.Chart{{Title: text, X: chart.Axis{Names: []string{text}}, Series: []chart.Series{{Name: text}}}},
 	}))
@@ -214,7 +214,7 @@ func TestChartsHaveScalesForAnyValues(t *testing.T) {
 		{Title: "zero", Series: points(0)},
 		{Title: "nothing", Y: chart.Axis{Log: true}},
 	}}
-	config := scenarios.Config{Parameters: map[string]string{"operations": "2", "faults": "calm"}}
+	config := runner.Config{Parameters: map[string]string{"operations": "2", "faults": "calm"}}
 	tab := openRun(t, runPage(t, bundled(t, "quorum"), config, section))
 	tab.click("[data-tab=Charts]")
 	for i, want := range []string{"0 20 40 60 80 100", "0.1 1 10 100 1,000", "one other", "-10", "0.8 1", "1 10"} {
@@ -227,14 +227,14 @@ func TestChartsHaveScalesForAnyValues(t *testing.T) {
 
 // A database notes each statement with the client that has sent it.
 func TestStatementsAreArrows(t *testing.T) {
-	scenario := scenarios.New("sql", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("sql", func(w *sim.World) runner.Setup {
 		database := w.AddNode("database", func() sim.Node { return new(teller) })
 		w.Go("api", func(p *sim.Process) {
-			friend.Of(w).Note(int(database), int(p.ID()), friend.SQL, "api (session 1): select 1")
+			w.Note(int(database), int(p.ID()), host.SQL, "api (session 1): select 1")
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{}))
+	tab := openRun(t, runPage(t, scenario, runner.Config{}))
 	tab.value("all('.tools select')[0].focus()")
 	tab.keys(kb.ArrowDown)
 	tab.shows("#diagram .arrow:has(.shaft)", "select 1")
@@ -243,7 +243,7 @@ func TestStatementsAreArrows(t *testing.T) {
 // The arrow of a request begins at its node, and that of an answer which has not arrived ends in a cross.
 func TestRequestsAreArrows(t *testing.T) {
 	const request = `POST /<b id="made">`
-	scenario := scenarios.New("requests", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("requests", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return new(teller) })
 		w.Go("api", func(p *sim.Process) {
 			for _, e := range []sim.TraceEvent{
@@ -254,9 +254,9 @@ func TestRequestsAreArrows(t *testing.T) {
 				w.Trace().Events = append(w.Trace().Events, e)
 			}
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{}))
+	tab := openRun(t, runPage(t, scenario, runner.Config{}))
 	tab.value("all('.tools select')[0].focus()")
 	tab.keys(kb.ArrowDown)
 	tab.shows("#diagram .arrow:not(.fault)", request)
@@ -266,7 +266,7 @@ func TestRequestsAreArrows(t *testing.T) {
 }
 
 func TestPageOfAHistoryIsDrawn(t *testing.T) {
-	config := scenarios.Config{Parameters: map[string]string{"operations": "6", "faults": "calm"}}
+	config := runner.Config{Parameters: map[string]string{"operations": "6", "faults": "calm"}}
 	r, err := bundled(t, "quorum").Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -281,7 +281,7 @@ func TestPageOfAHistoryIsDrawn(t *testing.T) {
 
 // The page draws only what can be seen, so a long run is no slower than a short one.
 func TestPageOfALongRunDrawsLittle(t *testing.T) {
-	config := scenarios.Config{Seed: 1, Parameters: map[string]string{"operations": "10000", "span": "20s"}}
+	config := runner.Config{Seed: 1, Parameters: map[string]string{"operations": "10000", "span": "20s"}}
 	tab := openRun(t, runPage(t, bundled(t, "raft"), config))
 	tab.holds("viewer.run.events.length > 100000")
 	tab.value("all('.tools select')[0].focus()")

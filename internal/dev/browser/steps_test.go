@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	fault "seedbed.example/sim/faults"
@@ -19,10 +20,10 @@ import (
 // openFlaw opens the page of the list of steps that shows a published flaw.
 func openFlaw(t *testing.T, name string) (runTab, *explain.Explanation) {
 	t.Helper()
-	var scenario *scenarios.Scenario
+	var scenario *runner.Scenario
 	for _, f := range published.All {
 		if f.Name == name {
-			scenario = scenarios.New(name, f.Flawed)
+			scenario = scenarios.New(name, f.Flawed).Inner()
 		}
 	}
 	repro, err := store.OpenRepro("../../../examples/flaws/testdata/" + name + ".repro.json")
@@ -135,16 +136,16 @@ func (gossip) String() string {
 }
 
 func TestCardWithoutFieldsHasTheLastMessages(t *testing.T) {
-	scenario := scenarios.New("gossip", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("gossip", func(w *sim.World) runner.Setup {
 		server := w.AddNode("n1", func() sim.Node { return &mute{func(sim.Env) {}} })
 		w.Go("c1", func(p *sim.Process) {
 			p.Send(server, gossip{})
 			p.Sleep(time.Second)
 		})
 		w.Go("idle", func(*sim.Process) {})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{}))
+	tab := openRun(t, runPage(t, scenario, runner.Config{}))
 	tab.shows("[data-node='1']", "from c1", `gossip values: [9007199254740993,"<hr>"]`)
 	tab.shows("[data-node='2']", "to n1")
 	tab.holds("all('.stage .card').length === 2 && all('hr').length === 0")
@@ -163,12 +164,12 @@ func TestServiceOpensAtTheDamagedFile(t *testing.T) {
 		_ = env.Disk().SyncDir()
 		_, _ = file.Write(make([]byte, 900))
 	}
-	scenario := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("store", func(w *sim.World) runner.Setup {
 		w.AddNode("store", func() sim.Node { return &mute{write} })
-		return scenarios.Setup{Done: func() bool { return false }}
+		return runner.Setup{Done: func() bool { return false }}
 	})
 	crash := fault.Entry{At: time.Second, For: time.Second, Fault: fault.Crash{Nodes: []sim.NodeID{1}}}
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{Plan: fault.Plan{crash}}))
+	tab := openRun(t, runPage(t, scenario, runner.Config{Plan: fault.Plan{crash}}))
 	tab.holds("viewer.cursor.at > 2e9")
 	// A real machine would need this test to be built again, with the patched runtime.
 	tab.value("viewer.show([{ ...viewer.run.data, service: true }])")

@@ -14,12 +14,12 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 )
 
 // The tests share a browser, since its start takes longer than most of them.
@@ -70,7 +70,7 @@ func pageWithNeeds(t *testing.T, mistake string) string {
 	return savePage(t, text.String())
 }
 
-func reproRun(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+func reproRun(t *testing.T, mistake string) (*runner.Scenario, *runner.Result) {
 	t.Helper()
 	path := "../../search/explore/testdata/repros/" + mistake + ".repro.json"
 	switch mistake {
@@ -83,7 +83,7 @@ func reproRun(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Res
 	if err != nil {
 		t.Fatal(err)
 	}
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func reproRun(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Res
 }
 
 // runPage records a run and writes its page.
-func runPage(t *testing.T, s *scenarios.Scenario, c scenarios.Config, sections ...chart.Section) string {
+func runPage(t *testing.T, s *runner.Scenario, c runner.Config, sections ...chart.Section) string {
 	t.Helper()
 	c.Record = true
 	r, err := s.Run(t.Context(), c)
@@ -105,7 +105,7 @@ func runPage(t *testing.T, s *scenarios.Scenario, c scenarios.Config, sections .
 	return resultPage(t, s, r, sections...)
 }
 
-func resultPage(t *testing.T, s *scenarios.Scenario, r *scenarios.Result, sections ...chart.Section) string {
+func resultPage(t *testing.T, s *runner.Scenario, r *runner.Result, sections ...chart.Section) string {
 	t.Helper()
 	var text strings.Builder
 	shown := triage.Page(s, r)

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	fault "seedbed.example/sim/faults"
 )
@@ -92,7 +92,7 @@ func (p *participant) end(tx int, s txState) {
 	}
 }
 
-func twoPhaseCommit(w *sim.World) scenarios.Setup {
+func twoPhaseCommit(w *sim.World) runner.Setup {
 	outcomes := make(map[int]txState)
 	ended := func(tx int, s txState) {
 		first, known := outcomes[tx]
@@ -110,13 +110,13 @@ func twoPhaseCommit(w *sim.World) scenarios.Setup {
 		}
 		p.Sleep(time.Second)
 	})
-	return scenarios.Setup{}
+	return runner.Setup{}
 }
 
 func TestPageOfAUsersOwnProtocol(t *testing.T) {
-	scenario := scenarios.New("two-phase commit", twoPhaseCommit)
+	scenario := runner.New("two-phase commit", twoPhaseCommit)
 	cut := fault.Entry{At: 2100*time.Millisecond + lastVote(t, scenario), For: time.Second, Fault: fault.Isolate{Node: 3}}
-	tab := openRun(t, runPage(t, scenario, scenarios.Config{Plan: fault.Plan{cut}}))
+	tab := openRun(t, runPage(t, scenario, runner.Config{Plan: fault.Plan{cut}}))
 	tab.shows("[data-node='3'] .changed", "State[21]", "aborted")
 	tab.holds("all('.stage .changed').filter(e => e.innerText.includes('State[20]')).length === 0")
 	tab.shows("[data-node='2']", "State[21]", "committed")
@@ -128,9 +128,9 @@ func TestPageOfAUsersOwnProtocol(t *testing.T) {
 }
 
 // lastVote returns how long after the beginning of the last transaction its second vote arrives.
-func lastVote(t *testing.T, s *scenarios.Scenario) (after time.Duration) {
+func lastVote(t *testing.T, s *runner.Scenario) (after time.Duration) {
 	t.Helper()
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: fault.Plan{}, Record: true})
+	r, err := s.Run(t.Context(), runner.Config{Plan: fault.Plan{}, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	seedbedmodule "seedbed.example/internal/base/module"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/dev/historytest"
 	"seedbed.example/internal/historyfile"
@@ -23,7 +24,6 @@ import (
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/playground"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -170,7 +170,7 @@ type playgroundAnswer struct {
 
 func askPlayground(t *testing.T, experiment string) playgroundAnswer {
 	request := []byte(`{"run": ` + experiment + `}`)
-	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), builtin.All(), request, nil)))
+	return unmarshal[playgroundAnswer](t, string(playground.Answer(t.Context(), bundled.All(), request, nil)))
 }
 
 // fragmentOf returns what follows the # in a file with an address of the playground.

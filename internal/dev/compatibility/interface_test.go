@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 )
 
 // The names are what users write after commands and flags, and in plans.
@@ -26,7 +26,7 @@ func TestNamesRemain(t *testing.T) {
 	var facts []string
 	for section, all := range unmarshal[map[string][]listed](t, out) {
 		for _, l := range all {
-			if section == "scenarios" && !slices.ContainsFunc(builtin.All(), func(s *scenarios.Scenario) bool {
+			if section == "scenarios" && !slices.ContainsFunc(bundled.All(), func(s *runner.Scenario) bool {
 				return s.ID == l.ID
 			}) {
 				continue

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
 )
 
@@ -22,7 +22,7 @@ func withOnlyItsList(repro store.Repro) *store.Repro {
 func openAndReplayList(t *testing.T, file string) {
 	openRepro(t, file)
 	repro := reproOf(t, file)
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if repro.Listed == nil || err != nil { // the list of a user's test needs the code of that test
 		return
 	}

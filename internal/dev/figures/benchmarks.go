@@ -62,7 +62,7 @@ func besideGoTest(what, benchmark string) figure {
 var engine = benchmarkTable{
 	header: []string{"operation", "Seedbed", "a bare loop", "ratio"},
 	runs: []benchmarkRun{
-		{dir: "sim", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
+		{dir: "internal/engine", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
 		{dir: "internal/simdisk", pattern: "^BenchmarkDiskWriteSync(Floor)?$", length: "500ms"},
 		{dir: "protocols/raft", pattern: "^BenchmarkHundredCommitsPerSecond$", length: "500ms"},
 		{dir: "internal/dev/floors", pattern: "^BenchmarkEtcdHundredCommitsPerSecond$", length: "500ms"},

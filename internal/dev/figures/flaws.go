@@ -22,12 +22,12 @@ func publishedFlaws(ctx context.Context, b budget, match string) (string, error)
 		if !wanted.MatchString(flaw.Name) {
 			continue
 		}
-		flawed := scenarios.New(flaw.Name, flaw.Flawed)
+		flawed := scenarios.New(flaw.Name, flaw.Flawed).Inner()
 		found, err := b.take(samplerOf(ctx, flawed, ""))
 		if err != nil {
 			return rows.String(), err
 		}
-		fixed := scenarios.New(flaw.Name, flaw.Fixed)
+		fixed := scenarios.New(flaw.Name, flaw.Fixed).Inner()
 		control, err := b.take(samplerOf(ctx, fixed, ""))
 		if err != nil {
 			return rows.String(), err

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -45,13 +45,13 @@ func splitNeeds(m mistake.Mistake) (needed []mistake.Setting, tuning []string) {
 }
 
 // withoutHints returns a copy of a scenario that tells the search no more than a user's would.
-func withoutHints(original *scenarios.Scenario) *scenarios.Scenario {
+func withoutHints(original *runner.Scenario) *runner.Scenario {
 	plain := *original
 	plain.Mistakes = slices.Clone(original.Mistakes)
 	for i, m := range plain.Mistakes {
 		plain.Mistakes[i].Needs, _ = splitNeeds(m)
 	}
-	plain.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	plain.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup := original.Build(w, values, mistake)
 		setup.Kinds = nil
 		setup.Points = nil
@@ -70,7 +70,7 @@ func unhinted(ctx context.Context, b budget, starts int, match string) (string, 
 	}
 	rows := table{{"bug", "settings that are left out", "runs without hints"}}
 	others := 0
-	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
+	err := eachMistake(match, func(scenario *runner.Scenario, m mistake.Mistake) error {
 		runs, found, err := medianRuns(samplerOf(ctx, withoutHints(scenario), m.ID), b, starts)
 		if err != nil {
 			return err

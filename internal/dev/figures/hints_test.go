@@ -3,15 +3,15 @@ package main
 import (
 	"testing"
 
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 )
 
 func TestOnlyEssentialSettingsRemain(t *testing.T) {
 	withSettings := 0
-	for _, scenario := range builtin.All() {
+	for _, scenario := range bundled.All() {
 		for _, m := range withoutHints(scenario).Mistakes {
 			if len(m.Needs) != len(essential[m.ID]) {
 				t.Errorf("%s has the settings %v, want %v", m.ID, m.Needs, essential[m.ID])
@@ -28,8 +28,8 @@ func TestOnlyEssentialSettingsRemain(t *testing.T) {
 
 func TestNoNamesRemain(t *testing.T) {
 	names := []string{"name"}
-	hinted := scenarios.New("hinted", func(*sim.World) scenarios.Setup {
-		return scenarios.Setup{Kinds: names, Points: names, Alternatives: names, Core: 3}
+	hinted := runner.New("hinted", func(*sim.World) runner.Setup {
+		return runner.Setup{Kinds: names, Points: names, Alternatives: names, Core: 3}
 	})
 	got := withoutHints(hinted).Build(nil, nil, "")
 	if got.Kinds != nil || got.Points != nil || got.Alternatives != nil || got.Core != 3 {

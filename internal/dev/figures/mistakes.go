@@ -9,10 +9,10 @@ import (
 
 	"github.com/dustin/go-humanize"
 
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 )
 
 // mistakes hunts for every injected bug from several seeds, and makes the table that summarizes each scenario whose ID
@@ -25,7 +25,7 @@ func mistakes(ctx context.Context, starts int, maxRuns uint64, match string) (st
 	rows := table{{
 		"scenario", "bugs", "found within 10 runs", "within 100", "the hardest", "its runs", "failures without the bugs",
 	}}
-	for _, scenario := range builtin.All() {
+	for _, scenario := range bundled.All() {
 		if !wanted.MatchString(scenario.ID) {
 			continue
 		}
@@ -78,12 +78,12 @@ func (s *summary) row(scenario string) []string {
 }
 
 // eachMistake calls do for each mistake whose ID matches a regular expression.
-func eachMistake(match string, do func(*scenarios.Scenario, mistake.Mistake) error) error {
+func eachMistake(match string, do func(*runner.Scenario, mistake.Mistake) error) error {
 	wanted, err := regexp.Compile(match)
 	if err != nil {
 		return err
 	}
-	for _, scenario := range builtin.All() {
+	for _, scenario := range bundled.All() {
 		for _, m := range scenario.Mistakes {
 			if !wanted.MatchString(m.ID) {
 				continue

@@ -7,20 +7,20 @@ import (
 	"os"
 	"slices"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // A subject is a bundled scenario with an injected bug, or with none.
 type subject struct {
-	scenario *scenarios.Scenario
+	scenario *runner.Scenario
 	mistake  string
 }
 
 // rates makes the table of how often the default search finds the bugs of the bundled protocols.
 func rates(ctx context.Context, b budget, hints bool, match string) (string, error) {
 	var injected, correct []subject
-	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
+	err := eachMistake(match, func(scenario *runner.Scenario, m mistake.Mistake) error {
 		if !hints {
 			scenario = withoutHints(scenario)
 		}

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/stats"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A sample counts the runs of consecutive seeds.
@@ -37,14 +37,14 @@ func (s sample) String() string {
 type sampler func(from, most uint64) (sample, error)
 
 // samplerOf returns a sampler that makes one run of the default search at a time, in this process.
-func samplerOf(ctx context.Context, scenario *scenarios.Scenario, mistake string) sampler {
+func samplerOf(ctx context.Context, scenario *runner.Scenario, mistake string) sampler {
 	garbage.CollectRarely() // as a hunt does
 	return func(seed, _ uint64) (sample, error) {
 		before, err := cpuTime()
 		if err != nil {
 			return sample{}, err
 		}
-		config := scenarios.Config{Seed: seed, Mistake: mistake, Mixed: true}
+		config := runner.Config{Seed: seed, Mistake: mistake, Mixed: true}
 		result, err := scenario.Run(ctx, config)
 		if err := errors.Join(err, ctx.Err()); err != nil {
 			return sample{}, fmt.Errorf("%s, seed %d: %w", scenario.ID, seed, err)

@@ -12,16 +12,16 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // shrinks shrinks one failing run of each injected bug per start and makes
 // the table of their sizes.
 func shrinks(ctx context.Context, starts int, match string) (string, error) {
 	rows := table{{"bug", "faults", "shrunk", "operations", "shrunk", "scripted", "runs", "minimal"}}
-	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
+	err := eachMistake(match, func(scenario *runner.Scenario, m mistake.Mistake) error {
 		var all []*shrinker.Shrunk
 		minimal := 0
 		for start := range uint64(starts) {
@@ -76,7 +76,7 @@ func median[T any](all []T, value func(T) int) string {
 const scripted = "internal/search/explore/testdata/scripted"
 
 // scriptedSize formats the faults and operations of the scripted repro of a mistake, if there is one.
-func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (string, error) {
+func scriptedSize(ctx context.Context, s *runner.Scenario, mistake string) (string, error) {
 	repro, err := store.OpenRepro(filepath.Join(filepath.FromSlash(scripted), mistake+".repro.json"))
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
@@ -92,14 +92,14 @@ func scriptedSize(ctx context.Context, s *scenarios.Scenario, mistake string) (s
 }
 
 // failing returns the first failing run of a mistake, starting at a seed.
-func failing(ctx context.Context, s *scenarios.Scenario, mistake string, from uint64) (scenarios.Config, error) {
-	report, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mistake: mistake}, From: from,
+func failing(ctx context.Context, s *runner.Scenario, mistake string, from uint64) (runner.Config, error) {
+	report, err := explore.Hunt{Scenario: s, Config: runner.Config{Mistake: mistake}, From: from,
 		Seeds: explore.SeedDistance}.Run(ctx)
 	switch {
 	case err != nil:
-		return scenarios.Config{}, err
+		return runner.Config{}, err
 	case len(report.Failures) == 0:
-		return scenarios.Config{}, fmt.Errorf("no run of %s failed, starting at seed %d", mistake, from)
+		return runner.Config{}, fmt.Errorf("no run of %s failed, starting at seed %d", mistake, from)
 	}
 	return report.Failures[0].Config(), nil
 }

@@ -16,6 +16,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
@@ -34,11 +35,11 @@ type reportSize struct {
 // reportSizes makes the table of how long the reports of failures are, and what they cost.
 func reportSizes(ctx context.Context, from uint64, match string) (string, error) {
 	var injected, published []reportSize
-	err := eachMistake(match, func(s *scenarios.Scenario, m mistake.Mistake) error {
+	err := eachMistake(match, func(s *runner.Scenario, m mistake.Mistake) error {
 		if s.ID == "service" { // overload needs thousands of requests
 			return nil
 		}
-		size, err := measureReport(ctx, explore.Hunt{Scenario: s, Config: scenarios.Config{Mistake: m.ID}, From: from}, s)
+		size, err := measureReport(ctx, explore.Hunt{Scenario: s, Config: runner.Config{Mistake: m.ID}, From: from}, s)
 		injected = append(injected, size)
 		return err
 	})
@@ -50,8 +51,8 @@ func reportSizes(ctx context.Context, from uint64, match string) (string, error)
 			continue
 		}
 		const mostRuns = 10_000
-		hunt := explore.Hunt{Scenario: scenarios.New(flaw.Name, flaw.Flawed), From: from, Seeds: mostRuns}
-		size, err := measureReport(ctx, hunt, scenarios.New(flaw.Name, flaw.Fixed))
+		hunt := explore.Hunt{Scenario: scenarios.New(flaw.Name, flaw.Flawed).Inner(), From: from, Seeds: mostRuns}
+		size, err := measureReport(ctx, hunt, scenarios.New(flaw.Name, flaw.Fixed).Inner())
 		if errors.Is(err, errNoFailure) {
 			continue
 		}
@@ -71,7 +72,7 @@ func reportSizes(ctx context.Context, from uint64, match string) (string, error)
 var errNoFailure = errors.New("no run has failed")
 
 // measureReport takes the first failure of a hunt to its report, and replays its file with the correct code.
-func measureReport(ctx context.Context, hunt explore.Hunt, correct *scenarios.Scenario) (size reportSize, err error) {
+func measureReport(ctx context.Context, hunt explore.Hunt, correct *runner.Scenario) (size reportSize, err error) {
 	s := hunt.Scenario
 	hunt.Seeds, hunt.Config.Mixed = cmp.Or(hunt.Seeds, explore.SeedDistance), true
 	found, err := hunt.Run(ctx)

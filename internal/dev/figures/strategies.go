@@ -6,9 +6,9 @@ import (
 	"os"
 	"slices"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // defaultSearch stands for no strategy: one seed after another, as a test and the command run them.
@@ -21,10 +21,10 @@ var compared = []string{defaultSearch, "random", "swarm", "pct", "guided"}
 // of the runs needed. If a bug needs a profile of faults, all strategies use it.
 func strategies(ctx context.Context, starts int, maxRuns uint64, match string) (string, error) {
 	rows := table{append([]string{"bug"}, compared...)}
-	err := eachMistake(match, func(scenario *scenarios.Scenario, m mistake.Mistake) error {
+	err := eachMistake(match, func(scenario *runner.Scenario, m mistake.Mistake) error {
 		row := []string{"`" + m.ID + "`"}
 		for _, strategy := range compared {
-			hunt := explore.Hunt{Scenario: scenario, Config: scenarios.Config{Mistake: m.ID}, Strategy: strategy}
+			hunt := explore.Hunt{Scenario: scenario, Config: runner.Config{Mistake: m.ID}, Strategy: strategy}
 			if strategy == defaultSearch {
 				hunt.Strategy, hunt.Config.Mixed = "", true
 			}

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // textFields returns what the fields of each event must show, from the column "node" on.
-func textFields(r *scenarios.Result) (records [][]string) {
+func textFields(r *runner.Result) (records [][]string) {
 	name := func(id sim.NodeID) string {
 		if id == 0 {
 			return ""

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/report/export"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -94,7 +94,7 @@ const server, client sim.NodeID = 1, 2
 
 // hostileRun records a run in which a names the server and b the client. Text a is also an operation, a note and a
 // role, and b a request and a fault. The first operation is answered; the second finds the server crashed.
-func hostileRun(t reporter, a, b string) *scenarios.Result {
+func hostileRun(t reporter, a, b string) *runner.Result {
 	t.Helper()
 	return run(t, func(w *sim.World) {
 		w.Serve(a, func(p *sim.Process) {
@@ -125,12 +125,12 @@ func hostileRun(t reporter, a, b string) *scenarios.Result {
 }
 
 // run records a world without faults.
-func run(t reporter, build func(w *sim.World)) *scenarios.Result {
+func run(t reporter, build func(w *sim.World)) *runner.Result {
 	t.Helper()
-	r, err := scenarios.New("hostile", func(w *sim.World) scenarios.Setup {
+	r, err := runner.New("hostile", func(w *sim.World) runner.Setup {
 		build(w)
-		return scenarios.Setup{}
-	}).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{}})
+		return runner.Setup{}
+	}).Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
@@ -138,7 +138,7 @@ func run(t reporter, build func(w *sim.World)) *scenarios.Result {
 }
 
 // exported returns the file with this name.
-func exported(t reporter, name string, r *scenarios.Result) []byte {
+func exported(t reporter, name string, r *runner.Result) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	if err := export.WriteTrace(&file, name, r); err != nil {

@@ -16,8 +16,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/export"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -54,12 +54,12 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 				w.Violate(b, "", "%s\n%s", title, rest)
 			})
 		})
-		s := &scenarios.Scenario{
-			ID: a, Checkers: []string{a + "!"}, Parameters: []scenarios.Parameter{{ID: a, Default: b}},
+		s := &runner.Scenario{
+			ID: a, Checkers: []string{a + "!"}, Parameters: []runner.Parameter{{ID: a, Default: b}},
 			Mistakes: []mistake.Mistake{{ID: a, Summary: b, Source: a}},
 		}
 		r.Violations[0].Message = title + "\n" + rest // without the time before it
-		r.Config.Mistake, r.Values = a, scenarios.Values{a: b + "!"}
+		r.Config.Mistake, r.Values = a, runner.Values{a: b + "!"}
 		r.Plan = faults.Plan{{Fault: faults.Crash{Nodes: []sim.NodeID{server}}}}
 		var file bytes.Buffer
 		passing := *r

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"seedbed.example/cli"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
 )
@@ -240,7 +241,7 @@ func kindsOfFault() (string, error) {
 // scenarioNames only names the bundled scenarios. They are used through the command, which describes them.
 func scenarioNames() (string, error) {
 	var names []string
-	for _, s := range builtin.All() {
+	for _, s := range bundled.All() {
 		names = append(names, code(s.ID))
 	}
 	return strings.Join(names, ", "), nil

@@ -53,7 +53,7 @@ func stillFails(t *testing.T, world func(w *sim.World) scenarios.Setup, file str
 	if repro.Violation == nil {
 		t.Fatalf("%s has no violation", file)
 	}
-	replay, err := replayer.Exact(t.Context(), repro, scenarios.New(repro.Scenario, world), testing.Verbose())
+	replay, err := replayer.Exact(t.Context(), repro, scenarios.New(repro.Scenario, world).Inner(), testing.Verbose())
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -19,14 +20,14 @@ import (
 // Only a wrong answer to a client counts, and only if the same run holds with disks that sync.
 func IgnoredSyncs(t *testing.T, world func(w *sim.World) scenarios.Setup) {
 	t.Helper()
-	run := func(seed uint64, ignored bool) *scenarios.Result {
+	run := func(seed uint64, ignored bool) *runner.Result {
 		scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
 			setup := world(w)
 			setup.Faults = "calm"
 			faults.Inject(w, w.Servers(), crashes(w.Servers(), cmp.Or(setup.Span, 5*time.Second), ignored))
 			return setup
 		})
-		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
+		result, err := executor.Run(t.Context(), scenario.Inner(), runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,21 +9,21 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // Echo returns a scenario whose result depends on every field of a RunSpec.
-func Echo() *scenarios.Scenario {
-	return &scenarios.Scenario{
+func Echo() *runner.Scenario {
+	return &runner.Scenario{
 		ID: "echo",
-		Parameters: []scenarios.Parameter{scenarios.Nodes(3, 3, 3), scenarios.Size("rounds", "", 5, 1, 9),
-			scenarios.Faults("chaos")},
+		Parameters: []runner.Parameter{runner.Nodes(3, 3, 3), runner.Size("rounds", "", 5, 1, 9),
+			runner.Faults("chaos")},
 		Mistakes: []mistake.Mistake{{ID: "echo.changesMessages"}},
-		Build: func(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
+		Build: func(w *sim.World, values runner.Values, planted string) runner.Setup {
 			for id := range sim.NodeID(3) {
 				w.Serve("node "+(id+1).String(), func(p *sim.Process) {
 					for range values.Int("rounds") {
@@ -37,7 +37,7 @@ func Echo() *scenarios.Scenario {
 					p.Sleep(sim.MaxTime)
 				})
 			}
-			return scenarios.Setup{Span: time.Second, MaxDown: 1}
+			return runner.Setup{Span: time.Second, MaxDown: 1}
 		},
 	}
 }
@@ -46,7 +46,7 @@ func Echo() *scenarios.Scenario {
 func Draw(t *rapid.T) runspec.RunSpec {
 	s := runspec.RunSpec{
 		Scenario: "echo",
-		Parameters: rapid.SampledFrom([]scenarios.Values{nil, {"rounds": "2"}, {"faults": "network"}}).Draw(t,
+		Parameters: rapid.SampledFrom([]runner.Values{nil, {"rounds": "2"}, {"faults": "network"}}).Draw(t,
 			"parameters"),
 		Mistake:    rapid.SampledFrom([]string{"", "echo.changesMessages"}).Draw(t, "mistake"),
 		Seed:       rapid.Uint64().Draw(t, "seed"),

@@ -3,18 +3,18 @@ package spectest
 import (
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
 // Scramble returns the steps of an observed run, with random ones deleted, moved and repeated, and with further crashes. It
 // pays no heed to what the setup allows.
-func Scramble(observed *scenarios.Result, seed uint64) *steplist.List {
+func Scramble(observed *runner.Result, seed uint64) *steplist.List {
 	const longest, farthest = 300, 40
 	draw := choice.NewStream(choice.Seed(seed), "test", "steps")
-	steps := steplist.Timed(friend.Of(observed.World).Taken())
+	steps := steplist.Timed(conduct.Of(observed.World).Taken())
 	lastID := len(steps)
 	steps = steps[:min(len(steps), longest)]
 	insertAfter := func(i int, distance uint64, s steplist.Step) {

@@ -19,6 +19,9 @@ type Datagram struct {
 	class, hops uint8 // the type of service and the time to live, or their equivalents of IPv6
 }
 
+// PacketEnds returns the addresses. It tells the engine that a message is for a kernel.
+func (d *Datagram) PacketEnds() (from, to netip.AddrPort) { return d.From, d.To }
+
 // Packet describes the datagram for reports.
 func (d *Datagram) Packet() tcp.Packet {
 	return tcp.Packet{From: d.From, To: d.To, Bytes: len(d.Data), RST: d.Refused, Datagram: d.Data}

@@ -6,7 +6,7 @@ import "syscall"
 
 // An Operation is what a system call is about to do with the disk or the network.
 type Operation struct {
-	Name           string // as in friend.Pass; "" if a fault would not be interesting here
+	Name           string // as in engine.Operation; "" if a fault would not be interesting here
 	Offset, Length int64  // of a write to a file, if they are known
 	Peer           int    // the node at the other end of a connection, or 0
 }

@@ -67,7 +67,7 @@ var toolchain struct {
 	pause func(long int64) bool
 
 	rare func(site, pass uint64) int64
-	own  [2]string
+	own  [4]string
 
 	create   func(seed uint64) unsafe.Pointer
 	spawn    func(machine unsafe.Pointer, f func(), id uint64)
@@ -113,7 +113,9 @@ func answerRuntime() {
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
 	toolchain.pause = func(long int64) bool { return !holdsSharedLock() && running.system.MayPause(long) }
 	toolchain.rare = func(site, pass uint64) int64 { return running.system.Rare(site, pass) }
-	toolchain.own = [...]string{module.Path + "/sim.", module.Path + "/internal/guest/"}
+	toolchain.own = [...]string{
+		module.Path + "/sim.", module.Path + "/internal/engine.", module.Path + "/internal/host.", module.Path + "/internal/guest/",
+	}
 	toolchain.stray = func() {
 		variables.missed = variables.missed || variables.credit == 0
 		const what = "uses a channel of another machine"

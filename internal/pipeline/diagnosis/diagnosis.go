@@ -6,7 +6,7 @@ package diagnosis
 import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Diagnosis is what a run without planned faults has shown of the set-up.
@@ -21,14 +21,14 @@ type Diagnosis struct {
 }
 
 // Suspect reports whether the service has never worked in a run, which may be the effect of its faults.
-func Suspect(r *scenarios.Result) bool {
+func Suspect(r *runner.Result) bool {
 	x := examine(r)
 	return x != nil && x.broken()
 }
 
 // MayExplain reports whether a program has lacked something that could be the cause of the violation of a run. A panic or
 // a data race comes with its own.
-func MayExplain(r *scenarios.Result) bool {
+func MayExplain(r *runner.Result) bool {
 	if r.Verdict != checkers.Violated {
 		return false
 	}
@@ -37,7 +37,7 @@ func MayExplain(r *scenarios.Result) bool {
 }
 
 // Of returns the diagnosis of a run that had no planned faults.
-func Of(r *scenarios.Result) Diagnosis {
+func Of(r *runner.Result) Diagnosis {
 	x := examine(r)
 	if x == nil {
 		return Diagnosis{}
@@ -74,7 +74,7 @@ type Series struct {
 }
 
 // Add adds the next run.
-func (s *Series) Add(r *scenarios.Result) {
+func (s *Series) Add(r *runner.Result) {
 	if s.worked {
 		return
 	}

@@ -7,18 +7,18 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/startup"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
 // An examination looks at one run. This file decides whether its service has worked.
 type examination struct {
 	startup.World
-	result  *scenarios.Result
+	result  *runner.Result
 	ending  ending
 	message string // of the violation, or why the verdict is unknown
 }
@@ -56,12 +56,12 @@ func endingOf(checker, kind string) ending {
 }
 
 // examine returns nil for a run that has no set-up to speak of. Nodes need no files or addresses.
-func examine(r *scenarios.Result) *examination {
+func examine(r *runner.Result) *examination {
 	if r.World == nil {
 		return nil
 	}
 	x := examination{result: r}
-	found, why := r.World.Violations(), friend.Of(r).WhyUnknown()
+	found, why := r.World.Violations(), r.WhyUnknown()
 	switch {
 	case len(found) > 0:
 		x.ending, x.message = endingOf(found[0].Checker, found[0].Kind), found[0].Message
@@ -70,10 +70,10 @@ func examine(r *scenarios.Result) *examination {
 	case why.Kind == reason.Endless:
 		x.ending, x.message = stalled, why.Text
 	}
-	if !r.World.HasMachines() && x.ending != neverReady {
+	if !host.Of(r.World).HasMachines() && x.ending != neverReady {
 		return nil
 	}
-	x.World = friend.Of(r.World).Startup()
+	x.World = host.Of(r.World).Startup()
 	hasMachine := slices.ContainsFunc(x.Nodes, func(n startup.Node) bool { return n.Machine })
 	if !hasMachine && x.ending != neverReady {
 		return nil
@@ -273,7 +273,7 @@ func (x *examination) unreachable() bool {
 func (x *examination) answeredWithoutTCP() bool {
 	answered := func(p *startup.Peer) bool { return p.Answered }
 	overTCP := x.anyMachine(func(n *startup.Node) bool { return n.Client && slices.ContainsFunc(n.Peers, answered) })
-	examined := friend.Of(x.result).Evidence()
+	examined := x.result.Evidence()
 	return !overTCP && examined.Count(evidence.Answered) > 0
 }
 
@@ -306,7 +306,7 @@ func (x *examination) holdsInVain() bool {
 		return true
 	}
 	// Final reads count as successes, so only a check without evidence lets the judge notice if no seed fares better.
-	examined := friend.Of(x.result).Evidence()
+	examined := x.result.Evidence()
 	leftToJudge := x.servedAfterRefusal() && len(examined.Lacking()) > 0
 	cameTooEarly := len(problems) == 0 && (x.unreachable() || leftToJudge)
 	return x.lacksEvidence() && !cameTooEarly
@@ -323,7 +323,7 @@ func (x *examination) servedAfterRefusal() bool {
 
 // lacksEvidence reports whether a run that holds has shown less than its test wanted.
 func (x *examination) lacksEvidence() bool {
-	examined := friend.Of(x.result).Evidence()
+	examined := x.result.Evidence()
 	if len(examined.Lacking()) > 0 {
 		return true
 	}

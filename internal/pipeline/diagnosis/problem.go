@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/guest/startup"
 )
@@ -111,7 +110,7 @@ func (x *examination) withSymptoms(problems list) list {
 // clientErrors returns the errors that the stores of a workload have returned, as one problem.
 func (x *examination) clientErrors() []problem {
 	const most = 4
-	sample := friend.Of(x.result).Evidence().Errors
+	sample := x.result.Evidence().Errors
 	var lines []string
 	for _, e := range sample[:min(len(sample), most)] {
 		lines = append(lines, "  "+e.Text)

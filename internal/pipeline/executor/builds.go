@@ -11,9 +11,9 @@ import (
 	"slices"
 	"sync"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -36,7 +36,7 @@ var Program = sync.OnceValues(func() (string, error) {
 
 // Builds builds the binaries that the world of a run has as programs, and returns their hash, or "" if there are none.
 // They are not part of [Program], but decide the results as much.
-func (e Executor) Builds(ctx context.Context, config scenarios.Config) (string, error) {
+func (e Executor) Builds(ctx context.Context, config runner.Config) (string, error) {
 	config.EventLimit = 1        // only the world is needed
 	var watch surroundings.Watch // which knows the binaries even if the run is stuck
 	_, err := e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial, Watch: &watch})
@@ -52,13 +52,13 @@ func (e Executor) Builds(ctx context.Context, config scenarios.Config) (string, 
 }
 
 // HasPrograms reports whether a run has child processes.
-func HasPrograms(r *scenarios.Result) bool {
-	return r.World != nil && len(friend.Of(r.World).Children().Builds()) > 0
+func HasPrograms(r *runner.Result) bool {
+	return r.World != nil && len(host.Of(r.World).Children().Builds()) > 0
 }
 
 // HasDatabase reports whether a run has a real server.
-func HasDatabase(r *scenarios.Result) bool {
+func HasDatabase(r *runner.Result) bool {
 	w := r.World
-	isDatabase := func(id sim.NodeID) bool { return friend.Of(w).Database(int(id)) != nil }
+	isDatabase := func(id sim.NodeID) bool { return host.Of(w).Database(int(id)) != nil }
 	return w != nil && slices.ContainsFunc(w.Servers(), isDatabase)
 }

@@ -13,18 +13,18 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // An Executor says how the runs of a scenario are made. Only Sabotage changes a run that ends.
 type Executor struct {
-	Scenario   *scenarios.Scenario
+	Scenario   *runner.Scenario
 	Workers    int           // concurrent runs of a pool; 0 means one per core
 	StuckAfter time.Duration // real time without an event after which a run is given up; 0 means [DefaultStuckAfter]
 
@@ -47,24 +47,24 @@ type Executor struct {
 	Test func() TestState
 
 	// Observe, if not nil, is called with each result that a pool gets in this process, from any goroutine.
-	Observe func(*scenarios.Result)
+	Observe func(*runner.Result)
 
 	pool *Pool // that makes its runs with this executor, or nil
 }
 
 // Run makes one run with the default settings.
-func Run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, error) {
+func Run(ctx context.Context, s *runner.Scenario, config runner.Config) (*runner.Result, error) {
 	return Executor{Scenario: s}.Run(ctx, config)
 }
 
 // Repeat makes a run again that has failed, in order to report it. If ctx has ended already, it still takes up to a
 // second: a command that was interrupted reports what it has found.
-func Repeat(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, error) {
+func Repeat(ctx context.Context, s *runner.Scenario, config runner.Config) (*runner.Result, error) {
 	return Executor{Scenario: s}.Repeat(ctx, config)
 }
 
 // Repeat is the function [Repeat] with the settings of e.
-func (e Executor) Repeat(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) Repeat(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	if ctx.Err() != nil {
 		last, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 		defer stop()
@@ -76,67 +76,67 @@ func (e Executor) Repeat(ctx context.Context, config scenarios.Config) (*scenari
 // inNewProcesses is for a run that is expected to fail. In used processes it would have to be made twice.
 var inNewProcesses = surroundings.Run{Processes: child.Options{New: true}}
 
-// Run makes one run, like [scenarios.Scenario.Run]. It returns a [StuckError] if the run does not end, and returns
+// Run makes one run, like [runner.Scenario.Run]. It returns a [StuckError] if the run does not end, and returns
 // soon after ctx has ended in any case.
-func (e Executor) Run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) Run(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	return e.run(ctx, config, surroundings.Run{})
 }
 
 // Try makes a [surroundings.Trial]. Its failure must pass [Executor.Confirm] before it is reported.
-func (e Executor) Try(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) Try(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial})
 }
 
 // Confirm returns a result of [Executor.Try] or of a pool for trials in the form that may be reported. It repeats the
 // run if that was made in a worker process or in haste, or if a program had the process of an earlier start.
-func (e Executor) Confirm(ctx context.Context, tried *scenarios.Result) (*scenarios.Result, error) {
-	if tried.World != nil && !friend.Of(tried.World).Children().Reused() && !e.Hasty {
+func (e Executor) Confirm(ctx context.Context, tried *runner.Result) (*runner.Result, error) {
+	if tried.World != nil && !host.Of(tried.World).Children().Reused() && !e.Hasty {
 		return tried, nil
 	}
 	return e.run(ctx, tried.Config, inNewProcesses)
 }
 
 // Debug makes a run in which one start of a program, counted from 1, is under a debugger. With start 0 none is.
-func (e Executor) Debug(ctx context.Context, config scenarios.Config, program string, start int) (*scenarios.Result, error) {
+func (e Executor) Debug(ctx context.Context, config runner.Config, program string, start int) (*runner.Result, error) {
 	around := inNewProcesses
 	around.Processes.Debug, around.Processes.DebugStart = program, start
 	return e.run(ctx, config, around)
 }
 
 // Break makes a recorded run that stops its debugger before a handler: see [surroundings.Run.BreakAt].
-func (e Executor) Break(ctx context.Context, config scenarios.Config, handler int) (*scenarios.Result, error) {
+func (e Executor) Break(ctx context.Context, config runner.Config, handler int) (*runner.Result, error) {
 	config.Record = true
 	return e.run(ctx, config, surroundings.Run{BreakAt: handler})
 }
 
 // RunForRemains makes a run whose world keeps what its servers have stored.
-func (e Executor) RunForRemains(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) RunForRemains(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	around := inNewProcesses
 	around.AllVariables, around.KeepRemains = true, true
 	return e.run(ctx, config, around)
 }
 
 // RunForDiagnosis makes a run without any fault, which shows whether the set-up works. It is not one that can be saved.
-func (e Executor) RunForDiagnosis(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) RunForDiagnosis(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
 	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.Diagnosis})
 }
 
 // RunNegativeControl makes a run whose only fault is that all disks are wiped. It is not one that can be saved.
-func (e Executor) RunNegativeControl(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (e Executor) RunNegativeControl(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	config.Plan, config.Record, config.Guard = faults.Plan{}, false, false
 	e.Sabotage = sabotage.Wipe
 	return e.run(ctx, config, surroundings.Run{Purpose: surroundings.NegativeControl})
 }
 
 // RunSteered makes a run with the [surroundings.Run.Script] and [surroundings.Run.RepairAfter] that are given.
-func (e Executor) RunSteered(ctx context.Context, config scenarios.Config, script *steer.Script,
-	repairAfter uint64) (*scenarios.Result, error) {
+func (e Executor) RunSteered(ctx context.Context, config runner.Config, script *steer.Script,
+	repairAfter uint64) (*runner.Result, error) {
 	return e.run(ctx, config, surroundings.Run{Script: script, RepairAfter: repairAfter})
 }
 
 // run makes a run in this process, on a goroutine of its own so that the watchdog can leave it behind.
-func (e Executor) run(ctx context.Context, config scenarios.Config, around surroundings.Run) (*scenarios.Result, error) {
+func (e Executor) run(ctx context.Context, config runner.Config, around surroundings.Run) (*runner.Result, error) {
 	around.Sabotage = e.Sabotage
 	if e.Hasty && around.Purpose == surroundings.Trial {
 		around.Purpose = surroundings.Candidate
@@ -154,11 +154,11 @@ func (e Executor) run(ctx context.Context, config scenarios.Config, around surro
 		defer around.Output.End()
 	}
 
-	var result *scenarios.Result
+	var result *runner.Result
 	var runErr error
 	go func() {
 		defer close(dog.done)
-		result, runErr = friend.Of(e.Scenario).RunIn(ctx, config, around)
+		result, runErr = e.Scenario.RunIn(ctx, config, around)
 	}()
 	if err := dog.await(ctx); err != nil {
 		return nil, err

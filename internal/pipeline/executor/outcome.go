@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/record"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -19,8 +20,8 @@ import (
 // An Outcome is what a [Pool] returns of a run. It is small, so that many can wait for a slow run before them, and a
 // worker process sends it as JSON.
 type Outcome struct {
-	Config scenarios.Config `json:"-"` // as the pool has got it
-	Err    error            `json:"-"` // why there is no verdict; then the other fields are empty
+	Config runner.Config `json:"-"` // as the pool has got it
+	Err    error         `json:"-"` // why there is no verdict; then the other fields are empty
 
 	Verdict    checkers.Verdict
 	Reason     reason.Reason // why the verdict is unknown
@@ -28,7 +29,7 @@ type Outcome struct {
 	Excess     int  // of the first violation, whose JSON lacks it
 	Unfair     bool // the run has failed under faults that no correct system need survive: see [faults.Allowance.Expects]
 
-	Values     scenarios.Values
+	Values     runner.Values
 	Plan       faults.Plan
 	Nodes      int // servers that can have faults
 	Operations int
@@ -37,8 +38,8 @@ type Outcome struct {
 
 	// These are for the judge and the strategy. Trials lack them.
 	Tally     judge.Tally
-	States    []uint64        // see [scenarios.Config.Cover]
-	Places    [][]faults.Plan `json:"-"` // see [scenarios.Config.Sweep]
+	States    []uint64        // see [runner.Config.Cover]
+	Places    [][]faults.Plan `json:"-"` // see [runner.Config.Sweep]
 	Unreached bool            // the run of a sweep did not come to its place
 	Stuck     bool            // the run did not end
 
@@ -57,7 +58,7 @@ type Outcome struct {
 
 	Took time.Duration `json:"-"` // real time, in this process
 
-	result *scenarios.Result // with its world, which is large; only of failures that the caller will need
+	result *runner.Result // with its world, which is large; only of failures that the caller will need
 }
 
 // Terms say which faults the Setup of a run allows, and what it requests.
@@ -80,18 +81,18 @@ func (o *Outcome) FailedTwice() bool { return o.result != nil }
 
 // Result returns the run. Unless it has failed twice, the result may have only the fields that the outcome has, and
 // no world. It is nil after an error.
-func (o *Outcome) Result() *scenarios.Result {
+func (o *Outcome) Result() *runner.Result {
 	if o.result != nil || o.Err != nil {
 		return o.result
 	}
-	return &scenarios.Result{
+	return &runner.Result{
 		Config: o.Config, Values: o.Values, Plan: o.Plan, Verdict: o.Verdict, Violations: o.Violations,
 		Hash: o.Hash, Counts: o.Counts, Servers: o.Nodes, Operations: o.Operations,
 	}
 }
 
-func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
-	run := friend.Of(r)
+func outcomeOf(r *runner.Result, trial bool) *Outcome {
+	run := r
 	o := &Outcome{
 		Verdict: r.Verdict, Reason: run.WhyUnknown(), Violations: r.Violations,
 		Values: r.Values, Plan: r.Plan, Nodes: r.Servers, Operations: r.Operations, Counts: r.Counts, Hash: r.Hash,
@@ -102,13 +103,13 @@ func outcomeOf(r *scenarios.Result, trial bool) *Outcome {
 	}
 	if !trial { // a trial can be so short that the tally would be a large part of its cost
 		o.Tally = judge.TallyOf(r)
-		o.States = r.World.States()
+		o.States = record.States(r.World)
 		o.Places = r.Places
 		o.OwnSizes = run.OwnSizes()
 		o.Unreached = unreached(r)
 		o.Unstarted = diagnosis.Suspect(r)
 		o.Lacking = diagnosis.MayExplain(r)
-		o.Hurried = friend.Of(r.World).Hurried()
+		o.Hurried = host.Of(r.World).Hurried()
 		if r.Config.Plan != nil {
 			o.Terms = new(Terms(run.Terms()))
 		}
@@ -135,7 +136,7 @@ func stuckOutcome(err *StuckError) *Outcome {
 }
 
 // unreached reports whether a run did not come to the place of the fault that a sweep has added.
-func unreached(r *scenarios.Result) bool {
+func unreached(r *runner.Result) bool {
 	f := runspec.Aimed(r.Config.Plan)
 	return f.Node != 0 && slices.ContainsFunc(r.NotInjected(), func(e faults.Entry) bool {
 		other, ok := e.Fault.(faults.Place)

@@ -12,7 +12,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 )
 
 // A Pool makes runs on several workers. Only one goroutine may call its methods.
@@ -45,7 +46,7 @@ type Pool struct {
 // A task belongs to a worker from when it is sent to Pool.tasks until it is received from Pool.finished. Meanwhile the
 // caller reads only the field done, which no worker uses.
 type task struct {
-	config  scenarios.Config
+	config  runner.Config
 	outcome *Outcome
 	done    bool
 }
@@ -62,10 +63,10 @@ func (e Executor) Start(ctx context.Context) *Pool {
 
 // StartTrials returns a pool for variations of a run, of which the caller only wants to know whether they fail. It makes
 // them as [Executor.Try] does, and a run that does not end is an error.
-func (e Executor) StartTrials(ctx context.Context, original *scenarios.Result) *Pool {
+func (e Executor) StartTrials(ctx context.Context, original *runner.Result) *Pool {
 	p := e.newPool(ctx)
 	p.SetPurpose(surroundings.Trial)
-	machines := original.World.HasMachines()
+	machines := host.Of(original.World).HasMachines()
 	p.machines.Store(machines)
 	first := warmUp(original)
 	for i, w := range p.newWorkers() {
@@ -122,11 +123,11 @@ func (p *Pool) Drain() { p.draining = true }
 func (p *Pool) Draining() bool { return p.draining }
 
 // RunOne makes one run, also while the caller is in a sequence of [Pool.Run]. It returns nil if the context has ended.
-func (p *Pool) RunOne(config scenarios.Config) *Outcome {
+func (p *Pool) RunOne(config runner.Config) *Outcome {
 	draining := p.draining
 	p.draining = false
 	defer func() { p.draining = draining }()
-	for o := range p.Run(slices.Values([]scenarios.Config{config}), nil) {
+	for o := range p.Run(slices.Values([]runner.Config{config}), nil) {
 		return o
 	}
 	return nil
@@ -138,7 +139,7 @@ func (p *Pool) RunOne(config scenarios.Config) *Outcome {
 //
 // Workers run ahead of the outcome that is due. If last is not nil, it reports whether the caller will stop at an
 // outcome, and no run begins while such a one waits for its turn.
-func (p *Pool) Run(configs iter.Seq[scenarios.Config], last func(*Outcome) bool) iter.Seq[*Outcome] {
+func (p *Pool) Run(configs iter.Seq[runner.Config], last func(*Outcome) bool) iter.Seq[*Outcome] {
 	return func(yield func(*Outcome) bool) {
 		s := sequence{pool: p, last: last, yield: yield}
 		for config := range configs {

@@ -9,23 +9,23 @@ import (
 	"testing/synctest"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // numbered returns a scenario that calls f with the number of each run, and the configurations of n runs.
-func numbered(n int, f func(number int, w *sim.World)) (*scenarios.Scenario, iter.Seq[scenarios.Config]) {
-	s := &scenarios.Scenario{
+func numbered(n int, f func(number int, w *sim.World)) (*runner.Scenario, iter.Seq[runner.Config]) {
+	s := &runner.Scenario{
 		ID:         "numbered",
-		Parameters: []scenarios.Parameter{scenarios.Int("number", "", 0, 0, n)},
-		Build: func(w *sim.World, values scenarios.Values, _ string) scenarios.Setup {
+		Parameters: []runner.Parameter{runner.Int("number", "", 0, 0, n)},
+		Build: func(w *sim.World, values runner.Values, _ string) runner.Setup {
 			f(values.Int("number"), w)
-			return scenarios.Setup{Faults: "calm"}
+			return runner.Setup{Faults: "calm"}
 		},
 	}
-	var configs []scenarios.Config
+	var configs []runner.Config
 	for i := range n {
-		configs = append(configs, runspec.WithParameter(scenarios.Config{Seed: uint64(i)}, "number", strconv.Itoa(i)))
+		configs = append(configs, runspec.WithParameter(runner.Config{Seed: uint64(i)}, "number", strconv.Itoa(i)))
 	}
 	return s, slices.Values(configs)
 }

@@ -14,7 +14,7 @@ import (
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Process returns the command for [Executor.Process]: this program with other arguments.
@@ -42,7 +42,7 @@ func executable() (string, error) {
 // A job is a run for a worker process.
 type job struct {
 	runspec.RunSpec
-	Cover bool // as in [scenarios.Config]
+	Cover bool // as in [runner.Config]
 	Trial bool // see [Executor.StartTrials]
 	Hasty bool // as in [Executor]
 	Ping  bool // it is no run, and only asks for an answer
@@ -51,7 +51,7 @@ type job struct {
 }
 
 // canSend reports whether a job and its outcome have all that matters of a run.
-func canSend(c *scenarios.Config) bool {
+func canSend(c *runner.Config) bool {
 	return c.Source == nil && !c.Record && c.Decisions == nil && c.Sweep == 0
 }
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // ServedVariable names the variable of the environment that tells a process to call [Serve]. Its value is the
@@ -30,7 +30,7 @@ func Served() string {
 }
 
 // Serve runs a scenario for a hunt in another process, until that has no more jobs.
-func Serve(ctx context.Context, s *scenarios.Scenario) error { return Executor{Scenario: s}.Serve(ctx) }
+func Serve(ctx context.Context, s *runner.Scenario) error { return Executor{Scenario: s}.Serve(ctx) }
 
 // Serve is like the function [Serve], and also tells the hunt the state of [Executor.Test] after each run.
 func (e Executor) Serve(ctx context.Context) error {
@@ -71,7 +71,7 @@ func (e Executor) Serve(ctx context.Context) error {
 }
 
 // answer makes the run. After an error the outcome has no verdict, and the other process makes the run itself.
-func (j *job) answer(ctx context.Context, s *scenarios.Scenario) *Outcome {
+func (j *job) answer(ctx context.Context, s *runner.Scenario) *Outcome {
 	if j.Ping {
 		return new(Outcome)
 	}

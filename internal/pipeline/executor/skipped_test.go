@@ -5,19 +5,19 @@ import (
 	"testing"
 
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 func TestPoolThatBeginsAfterASkipDoesNotTakeItForAPanic(t *testing.T) {
 	// On a machine, t.Skip ends a goroutine, which looks like this.
-	exiting := scenarios.New("exiting", func(w *sim.World) scenarios.Setup {
+	exiting := runner.New("exiting", func(w *sim.World) runner.Setup {
 		w.At(0, func() { w.Violate("panic", "", "a function has ended its goroutine") })
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	for state, wantBlame := range map[executor.TestState]bool{"": false, executor.TestSkipped: true} {
 		pool := executor.Executor{Scenario: exiting, Test: func() executor.TestState { return state }}.Start(t.Context())
-		o := pool.RunOne(scenarios.Config{})
+		o := pool.RunOne(runner.Config{})
 		pool.Close()
 		_, blamed := errors.AsType[*executor.TestError](o.Err)
 		if blamed != wantBlame || blamed == (len(o.Violations) > 0) {

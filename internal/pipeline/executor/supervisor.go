@@ -4,9 +4,11 @@ import (
 	"context"
 
 	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -53,9 +55,10 @@ func (s *Supervisor) Run(choices choice.Source, reported, guard bool, drive func
 	// Only the search can repeat a run, so machines must be kept apart at the first attempt.
 	around := surroundings.Run{AllVariables: true, Origin: s.origin, Watch: dog.watch, Output: dog.output}
 	around.Processes.New = reported
-	w := scenarios.NewWorld(sim.Options{Choices: choices, Record: reported, Guard: guard, Monitor: &dog.monitor})
-	friend.Of(w).SetSurroundings(around)
-	friend.Of(w).GuardMessages()
+	w := (*engine.World)(runner.NewWorld(sim.Options{Choices: choices, Record: reported, Guard: guard}))
+	w.UseMonitor(&dog.monitor)
+	host.Of(w).SetSurroundings(around)
+	watch.Guard(w, false)
 	defer w.Close()
-	drive(w)
+	drive((*sim.World)(w))
 }

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A world can call t.Error, t.Fatal or t.Skip of its Go test. Package testing tells only that this has happened, and not
@@ -91,7 +91,7 @@ func (o *Outcome) blame(state TestState, err *TestError) {
 
 // repeatForTest makes a run again that has failed or skipped the test of the worker process, so that it does the same to
 // the test of this one.
-func (w *worker) repeatForTest(config scenarios.Config, sent *Outcome) *Outcome {
+func (w *worker) repeatForTest(config runner.Config, sent *Outcome) *Outcome {
 	process := w.process
 	w.dropProcess() // its test would show nothing about further runs
 	o := w.runHere(config, sent.Violations)
@@ -104,7 +104,7 @@ func (w *worker) repeatForTest(config scenarios.Config, sent *Outcome) *Outcome 
 }
 
 // TestOutput makes a run in a new worker process, and returns what that prints if the run fails its test.
-func (e Executor) TestOutput(ctx context.Context, config scenarios.Config) string {
+func (e Executor) TestOutput(ctx context.Context, config runner.Config) string {
 	if e.Process == nil {
 		return ""
 	}

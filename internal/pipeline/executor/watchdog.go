@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/sim"
 )
 
 // A StuckError is the error for a run that does not end. The engine itself stops runs with
@@ -56,7 +56,7 @@ const (
 type watchdog struct {
 	pool       *Pool
 	seed       *uint64
-	monitor    sim.Monitor
+	monitor    engine.Monitor
 	watch      *surroundings.Watch
 	done       chan struct{}      // closed when the run has ended
 	output     *console.Diversion // of the run of a [Supervisor]

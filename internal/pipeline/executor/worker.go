@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -57,7 +57,7 @@ func (w *worker) joinWhenReady(first job) {
 
 // warmUp returns the first job of a process for trials. Its first run with programs or a database takes seconds, so it
 // makes one whose result nobody needs.
-func warmUp(original *scenarios.Result) job {
+func warmUp(original *runner.Result) job {
 	if !HasPrograms(original) && !HasDatabase(original) {
 		return job{Ping: true}
 	}
@@ -67,7 +67,7 @@ func warmUp(original *scenarios.Result) job {
 }
 
 // execute makes a run in the worker process if it can, and otherwise in this one.
-func (w *worker) execute(config scenarios.Config) *Outcome {
+func (w *worker) execute(config runner.Config) *Outcome {
 	p := w.pool
 	if w.command == nil || !p.machines.Load() {
 		return w.runHere(config, nil)
@@ -106,7 +106,7 @@ func (w *worker) ask(j job) (*Outcome, error) {
 }
 
 // afterLoss returns the outcome of a run whose worker process has ended, or could not start.
-func (w *worker) afterLoss(config scenarios.Config, err error) *Outcome {
+func (w *worker) afterLoss(config runner.Config, err error) *Outcome {
 	p := w.pool
 	hadWorked := w.process != nil && w.process.answered
 	w.dropProcess()
@@ -130,7 +130,7 @@ func (w *worker) dropProcess() {
 }
 
 // runHere makes a run in this process. Expected are the violations that it has had in the worker process, if any.
-func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation) *Outcome {
+func (w *worker) runHere(config runner.Config, expected []checkers.Violation) *Outcome {
 	p := w.pool
 	around := surroundings.Run{Purpose: p.currentPurpose()}
 	repeats := len(expected) > 0
@@ -143,14 +143,14 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 	if err != nil {
 		return w.withoutResult(config.Seed, err, expected)
 	}
-	if result.World.HasMachines() {
+	if host.Of(result.World).HasMachines() {
 		p.machines.Store(true)
 	}
 	if repeats && result.Verdict == checkers.Holds {
-		friend.Of(result).SetUnknown(reason.New(reason.NotRepeatable, "the run failed in a worker process, "+
+		result.SetUnknown(reason.New(reason.NotRepeatable, "the run failed in a worker process, "+
 			"and held when it was repeated: it depends on something outside of its world"))
 	}
-	if p.executor.Observe != nil && !friend.Of(result.World).Hurried() {
+	if p.executor.Observe != nil && !host.Of(result.World).Hurried() {
 		p.executor.Observe(result)
 	}
 
@@ -158,7 +158,7 @@ func (w *worker) runHere(config scenarios.Config, expected []checkers.Violation)
 	o.Took = time.Since(began)
 	o.Test = p.executor.testState()
 	// The shrinker goes on from a trial that fails, and begins with a run that has failed twice.
-	needed := p.forTrials() || repeats || friend.Of(result).IsRepetition()
+	needed := p.forTrials() || repeats || result.IsRepetition()
 	if needed && result.Verdict == checkers.Violated {
 		o.result = result
 	}

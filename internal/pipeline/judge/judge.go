@@ -9,10 +9,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -135,18 +134,18 @@ func (b *Basis) omissionHint() string {
 }
 
 // FactsOf returns the facts of a single run that holds.
-func FactsOf(r *scenarios.Result) *Facts {
-	return &Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan, General: friend.Of(r).General()}
+func FactsOf(r *runner.Result) *Facts {
+	return &Facts{Runs: 1, Basis: basisOf(r), Plan: r.Config.Plan, General: r.General()}
 }
 
 // Alone gives a run that holds the verdict of a hunt with only this run. It is for a run that a user has asked for.
-func Alone(r *scenarios.Result) {
+func Alone(r *runner.Result) {
 	if r.Verdict != checkers.Holds {
 		return
 	}
 	verdict, why := FactsOf(r).Verdict()
 	if verdict == checkers.Unknown {
-		friend.Of(r).SetUnknown(why)
+		r.SetUnknown(why)
 	}
 }
 

@@ -10,8 +10,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -37,17 +37,17 @@ func (r register) Do(in history.Input) (history.Output, error) {
 
 // hunt returns the facts of some runs with crashes.
 func hunt(t *testing.T, runs uint64, refuses func(*sim.World, history.Input) error) *judge.Facts {
-	s := scenarios.New("register", func(w *sim.World) scenarios.Setup {
+	s := runner.New("register", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(*sim.Process) {})
 		value := new(history.Output)
-		connect := func(p *sim.Process) scenarios.Store {
+		connect := func(p *sim.Process) runner.Store {
 			return register{value, func(in history.Input) error {
 				p.Sleep(time.Second) // so that some operations are left when the faults end
 				return refuses(w, in)
 			}}
 		}
-		return scenarios.Setup{
-			Workload: scenarios.Workload{Store: connect}, Faults: "crash", Check: scenarios.Linearizable(w, "register"),
+		return runner.Setup{
+			Workload: runner.Workload{Store: connect}, Faults: "crash", Check: runner.Linearizable(w, "register"),
 		}
 	})
 	report, err := explore.Hunt{Scenario: s, Seeds: runs}.Run(t.Context())
@@ -105,7 +105,7 @@ func TestEvidenceOfOneRunIsEnoughForItsHunt(t *testing.T) {
 }
 
 func TestEvidenceSaysWhatCameAfterAFaultAndARestart(t *testing.T) {
-	s := scenarios.New("counted", func(w *sim.World) scenarios.Setup {
+	s := runner.New("counted", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(*sim.Process) {})
 		w.Go("client", func(p *sim.Process) {
 			p.Invoke(history.Input{F: history.Write, Value: "1"}).OK(history.Output{})
@@ -116,10 +116,10 @@ func TestEvidenceSaysWhatCameAfterAFaultAndARestart(t *testing.T) {
 				p.Sleep(time.Second)
 			}
 		})
-		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
+		return runner.Setup{Check: runner.Linearizable(w, "register")}
 	})
 	crash := faults.Entry{At: time.Millisecond, For: 2 * time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
-	result, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{crash}})
+	result, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{crash}})
 	if err != nil {
 		t.Fatal(err)
 	}

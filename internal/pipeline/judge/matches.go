@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -21,7 +20,7 @@ type Matches struct {
 }
 
 // matchesOf returns the matches of a run, if it was given a plan.
-func matchesOf(r *scenarios.Result) (m Matches) {
+func matchesOf(r *runner.Result) (m Matches) {
 	if len(r.Config.Plan) == 0 {
 		return m
 	}
@@ -39,7 +38,7 @@ func matchesOf(r *scenarios.Result) (m Matches) {
 		}
 	}
 	m.Entries = union(m.Entries, nil)
-	m.Sent = sorted.Keys(friend.Of(r.World).Net().SentByName())
+	m.Sent = sorted.Keys(r.World.Network().SentByName())
 	return m
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -16,9 +16,9 @@ import (
 // in the long one.
 func BenchmarkLongPlan(b *testing.B) {
 	const span = 5 * time.Second
-	s := scenarios.New("crashing", func(w *sim.World) scenarios.Setup {
+	s := runner.New("crashing", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(*sim.Process) {})
-		return scenarios.Setup{Span: span}
+		return runner.Setup{Span: span}
 	})
 	for _, entries := range []int{1000, 100_000} {
 		every := span / time.Duration(entries)
@@ -28,7 +28,7 @@ func BenchmarkLongPlan(b *testing.B) {
 		}
 		b.Run(fmt.Sprint(entries), func(b *testing.B) {
 			for b.Loop() {
-				r, err := s.Run(b.Context(), scenarios.Config{Plan: plan})
+				r, err := s.Run(b.Context(), runner.Config{Plan: plan})
 				if err != nil {
 					b.Fatal(err)
 				}

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -19,13 +19,13 @@ type Tally struct {
 	Basis
 	// Digest combines the trace hashes of all runs. It is the same for two hunts of the same seeds only if every
 	// run was the same.
-	Digest     sim.Hash        `json:"digest"`
-	Counts     sim.Counts      `json:"counts"`
-	Late       uint64          `json:"late"` // faults that began when all clients had finished
-	Simulated  time.Duration   `json:"simulated"`
-	Situations []sim.Situation `json:"situations,omitempty"` // what nodes reported with Sometimes, sorted by name
-	Injected   map[string]int  `json:"injected,omitempty"`   // faults by kind; 0 for kinds that could have been drawn
-	Missed     map[string]int  `json:"missed,omitempty"`     // runs that could have drawn a kind of fault, and had none
+	Digest     sim.Hash           `json:"digest"`
+	Counts     sim.Counts         `json:"counts"`
+	Late       uint64             `json:"late"` // faults that began when all clients had finished
+	Simulated  time.Duration      `json:"simulated"`
+	Situations []engine.Situation `json:"situations,omitempty"` // what nodes reported with Sometimes, sorted by name
+	Injected   map[string]int     `json:"injected,omitempty"`   // faults by kind; 0 for kinds that could have been drawn
+	Missed     map[string]int     `json:"missed,omitempty"`     // runs that could have drawn a kind of fault, and had none
 }
 
 // A Basis is the part of a [Tally] that decides whether runs without a failure have tested anything.
@@ -55,8 +55,8 @@ func (b *Basis) Add(other *Basis) {
 	b.Matches.add(&other.Matches)
 }
 
-func basisOf(r *scenarios.Result) Basis {
-	run := friend.Of(r)
+func basisOf(r *runner.Result) Basis {
+	run := r
 	var faultsEnd time.Duration
 	if len(r.Plan) > 0 {
 		faultsEnd = run.Span()
@@ -88,10 +88,10 @@ func countOperations(h *history.History, faultsEnd time.Duration) Basis {
 }
 
 // TallyOf returns the tally of one run, without a digest: that depends on its place in a hunt.
-func TallyOf(r *scenarios.Result) Tally {
+func TallyOf(r *runner.Result) Tally {
 	t := Tally{
 		Runs: 1, Basis: basisOf(r),
-		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated - friend.Of(r).Skipped(), Situations: r.World.Situations(),
+		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated - r.Skipped(), Situations: r.World.Situations(),
 		Injected: r.Injected, Missed: make(map[string]int, len(r.Injected)),
 	}
 	for kind, n := range r.Injected {
@@ -122,11 +122,11 @@ func (t *Tally) Add(other *Tally) {
 		t.Missed[kind] += n
 	}
 	for _, s := range other.Situations {
-		at, known := slices.BinarySearchFunc(t.Situations, s.Name, func(s sim.Situation, name string) int {
+		at, known := slices.BinarySearchFunc(t.Situations, s.Name, func(s engine.Situation, name string) int {
 			return strings.Compare(s.Name, name)
 		})
 		if !known {
-			t.Situations = slices.Insert(t.Situations, at, sim.Situation{Name: s.Name})
+			t.Situations = slices.Insert(t.Situations, at, engine.Situation{Name: s.Name})
 		}
 		t.Situations[at].Asked += s.Asked
 		t.Situations[at].Held += s.Held

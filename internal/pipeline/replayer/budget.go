@@ -1,8 +1,9 @@
 package replayer
 
 import (
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Every test makes the search for each of its saved failures, so that is short. It is limited by runs and events, and not by
@@ -28,8 +29,8 @@ type budget struct {
 }
 
 // isCostly reports whether a run has real code, and so takes many times as long as one of state machines.
-func isCostly(r *scenarios.Result) bool {
-	return r.World.HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r)
+func isCostly(r *runner.Result) bool {
+	return host.Of(r.World).HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r)
 }
 
 // nearbyBudget returns the length of the search near the plan.

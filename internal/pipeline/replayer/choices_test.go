@@ -7,7 +7,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -22,13 +22,13 @@ func TestUnusedChoiceOfARunWithoutFaultsIsNoFix(t *testing.T) {
 		t.Fatal(err)
 	}
 	for tosses, want := range map[int]checkers.Verdict{2: checkers.Violated, 1: checkers.Unknown} {
-		coin := scenarios.New("coin", func(w *sim.World) scenarios.Setup {
+		coin := runner.New("coin", func(w *sim.World) runner.Setup {
 			w.Go("player", func(p *sim.Process) {
 				for range tosses {
 					p.Never("heads", p.Rand("toss").N(2) == 1)
 				}
 			})
-			return scenarios.Setup{}
+			return runner.Setup{}
 		})
 		replay, err := replayer.Exact(t.Context(), repro, coin, false)
 		if err != nil {

@@ -14,7 +14,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Corpus is the repro files of one scenario in a directory. The strategy
@@ -44,7 +44,7 @@ type CorpusEntry struct {
 }
 
 // OpenCorpus reads all files named *.repro.json in a directory.
-func OpenCorpus(dir string, scenario *scenarios.Scenario) (*Corpus, error) {
+func OpenCorpus(dir string, scenario *runner.Scenario) (*Corpus, error) {
 	files, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (c *Corpus) Renew(ctx context.Context, how Options) error {
 }
 
 // Config returns the run that stands for the repro.
-func (e *CorpusEntry) Config() scenarios.Config {
+func (e *CorpusEntry) Config() runner.Config {
 	if e.renewed != nil {
 		return e.renewed.Config()
 	}

@@ -13,8 +13,8 @@ import (
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -23,10 +23,10 @@ import (
 // These tests are about files whose own run holds, and which must not simply pass.
 
 // ticketing has a client that draws one of 1000 tickets for a purpose, and says what it thinks of that.
-func ticketing(purpose string, judge func(p *sim.Process, ticket uint64)) *scenarios.Scenario {
-	return scenarios.New("ticketing", func(w *sim.World) scenarios.Setup {
+func ticketing(purpose string, judge func(p *sim.Process, ticket uint64)) *runner.Scenario {
+	return runner.New("ticketing", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) { judge(p, p.Rand(purpose).Shrinkable().N(1000)) })
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 }
 
@@ -34,7 +34,7 @@ func ticketing(purpose string, judge func(p *sim.Process, ticket uint64)) *scena
 func savedTicket(t *testing.T) *store.Repro {
 	s := ticketing("ticket", func(p *sim.Process, ticket uint64) { p.Always("good luck", ticket != 1) })
 	one := choice.Override{Key: choice.Key{Domain: "rand", Subject: "client ticket"}, Value: 1}
-	config := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Calm(0).Mode(), Overrides: []choice.Override{one}}
+	config := runner.Config{Plan: faults.Plan{}, Choices: choice.Calm(0).Mode(), Overrides: []choice.Override{one}}
 	r, err := s.Run(t.Context(), config)
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatalf("the run does not fail, with the error %v", err)
@@ -58,8 +58,8 @@ func TestAnyViolationNearTheSavedRunFails(t *testing.T) {
 }
 
 func TestFaultThatNoRunInjectsLeavesTheFileUnknown(t *testing.T) {
-	writing := func(writes bool) *scenarios.Scenario {
-		return scenarios.New("writing", func(w *sim.World) scenarios.Setup {
+	writing := func(writes bool) *runner.Scenario {
+		return runner.New("writing", func(w *sim.World) runner.Setup {
 			w.Serve("server", func(p *sim.Process) {
 				if writes {
 					p.Sleep(time.Second)
@@ -71,7 +71,7 @@ func TestFaultThatNoRunInjectsLeavesTheFileUnknown(t *testing.T) {
 				}
 				p.Sleep(sim.MaxTime)
 			})
-			return scenarios.Setup{Faults: "calm"}
+			return runner.Setup{Faults: "calm"}
 		})
 	}
 	repro := store.NewRepro(failing(t, writing(true), faults.Entry{Fault: faults.DiskFull{Node: 1}}))
@@ -93,14 +93,14 @@ func TestRunNearTheSavedOneThatFailsOnlyOnceIsUnknown(t *testing.T) {
 }
 
 // listing has a server that fails if it draws 7, which only its list makes it do.
-func listing(property string) (*scenarios.Scenario, *store.ListedRun) {
-	s := scenarios.New("listing", func(w *sim.World) scenarios.Setup {
+func listing(property string) (*runner.Scenario, *store.ListedRun) {
+	s := runner.New("listing", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			p.Sleep(time.Second)
 			p.Always(property, p.Rand("ticket").N(1<<40) != 7)
 			p.Sleep(sim.MaxTime)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	draws := []steplist.Draw{{Domain: "rand", Subject: "server ticket", Value: 7}}
 	return s, &store.ListedRun{List: []steplist.Step{{ID: 1, Do: steplist.Timer, Node: 1, Draws: draws}}}
@@ -120,7 +120,7 @@ func TestListThatFailsWithoutTheInjectedBugIsTheResult(t *testing.T) {
 	s, list := listing("good luck")
 	s.Mistakes = []mistake.Mistake{{ID: "listing.unlucky"}}
 	build := s.Build
-	s.Build = func(w *sim.World, values scenarios.Values, planted string) scenarios.Setup {
+	s.Build = func(w *sim.World, values runner.Values, planted string) runner.Setup {
 		w.At(2*time.Second, func() { w.Always("good luck", planted == "") })
 		return build(w, values, planted)
 	}
@@ -134,8 +134,8 @@ func TestListThatFailsWithoutTheInjectedBugIsTheResult(t *testing.T) {
 }
 
 // punctual has a receiver that wants a message within 100 ms, unless it is patient.
-func punctual(setup scenarios.Setup, patient bool) *scenarios.Scenario {
-	return scenarios.New("punctual", func(w *sim.World) scenarios.Setup {
+func punctual(setup runner.Setup, patient bool) *runner.Scenario {
+	return runner.New("punctual", func(w *sim.World) runner.Setup {
 		w.Serve("sender", func(p *sim.Process) {
 			p.Sleep(time.Second)
 			p.Send(2, hello{})
@@ -158,20 +158,20 @@ func TestFailureThatANewLimitRulesOutIsNotFixed(t *testing.T) {
 	crash := faults.Entry{At: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1, 3}}}
 	for name, c := range map[string]struct {
 		fault   faults.Entry
-		setup   scenarios.Setup
+		setup   runner.Setup
 		patient bool
 		want    string
 	}{
-		"a shorter delay":       {delay, scenarios.Setup{MaxDelay: 50 * time.Millisecond}, false, "which Setup.MaxDelay forbids"},
-		"a fix within a limit":  {delay, scenarios.Setup{MaxDelay: 500 * time.Millisecond}, true, ""},
-		"an excluded kind":      {cut, scenarios.Setup{Without: []string{"partition"}}, false, `Setup.Without has "partition"`},
-		"an excluded effect":    {cut, scenarios.Setup{Without: []string{"loss"}}, false, `Setup.Without has "loss"`},
-		"fewer servers down":    {crash, scenarios.Setup{MaxDown: 1}, false, "does not allow its plan entry 1"},
-		"a reliable server":     {crashOfOne, scenarios.Setup{Reliable: []sim.NodeID{1, 2}}, false, "rules out its own run"},
-		"another profile":       {cut, scenarios.Setup{Faults: "crash"}, false, `Setup.Faults is "crash"`},
-		"a fix without a limit": {cut, scenarios.Setup{}, true, ""},
+		"a shorter delay":       {delay, runner.Setup{MaxDelay: 50 * time.Millisecond}, false, "which Setup.MaxDelay forbids"},
+		"a fix within a limit":  {delay, runner.Setup{MaxDelay: 500 * time.Millisecond}, true, ""},
+		"an excluded kind":      {cut, runner.Setup{Without: []string{"partition"}}, false, `Setup.Without has "partition"`},
+		"an excluded effect":    {cut, runner.Setup{Without: []string{"loss"}}, false, `Setup.Without has "loss"`},
+		"fewer servers down":    {crash, runner.Setup{MaxDown: 1}, false, "does not allow its plan entry 1"},
+		"a reliable server":     {crashOfOne, runner.Setup{Reliable: []sim.NodeID{1, 2}}, false, "rules out its own run"},
+		"another profile":       {cut, runner.Setup{Faults: "crash"}, false, `Setup.Faults is "crash"`},
+		"a fix without a limit": {cut, runner.Setup{}, true, ""},
 	} {
-		repro := store.NewRepro(failing(t, punctual(scenarios.Setup{Faults: "mix"}, false), c.fault))
+		repro := store.NewRepro(failing(t, punctual(runner.Setup{Faults: "mix"}, false), c.fault))
 		c.setup.Faults = cmp.Or(c.setup.Faults, "mix")
 		replay := renew(t, repro, punctual(c.setup, c.patient))
 		if !strings.Contains(replay.Conclusion(), c.want) || replay.Fixed() != (c.want == "") || !replay.Passes() {
@@ -181,15 +181,15 @@ func TestFailureThatANewLimitRulesOutIsNotFixed(t *testing.T) {
 }
 
 func TestTodaysBoundApplies(t *testing.T) {
-	slow := func(bound, takes time.Duration) *scenarios.Scenario {
-		return scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+	slow := func(bound, takes time.Duration) *runner.Scenario {
+		return runner.New("slow", func(w *sim.World) runner.Setup {
 			done := false
 			w.Serve("server", func(p *sim.Process) {
 				p.Sleep(takes)
 				done = true
 				p.Sleep(sim.MaxTime)
 			})
-			return scenarios.Setup{Faults: "calm", Span: time.Second, Bound: bound, Done: func() bool { return done }}
+			return runner.Setup{Faults: "calm", Span: time.Second, Bound: bound, Done: func() bool { return done }}
 		})
 	}
 	repro := store.NewRepro(failing(t, slow(2*time.Second, time.Minute)))

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 )
 
@@ -22,11 +23,11 @@ func storedFailure(t testing.TB, flaw string) *store.Repro {
 func TestStoredFailureOfEachFlawPassesOnlyWithItsFix(t *testing.T) {
 	for _, flaw := range flaws.All {
 		repro := storedFailure(t, flaw.Name)
-		flawed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Flawed))
+		flawed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Flawed).Inner())
 		if flawed.Result.Verdict != checkers.Violated {
 			t.Errorf("%s: with the flaw, the file %s", flaw.Name, flawed.Conclusion())
 		}
-		fixed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Fixed))
+		fixed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
 		if !fixed.Passes() {
 			t.Errorf("%s: with the fix, got %s %v %s", flaw.Name, fixed.Result.Verdict, fixed.Result.Violations, fixed.Result.Reason)
 		}
@@ -35,17 +36,17 @@ func TestStoredFailureOfEachFlawPassesOnlyWithItsFix(t *testing.T) {
 
 func BenchmarkFixedFailures(b *testing.B) {
 	var repros []*store.Repro
-	var fixed []*scenarios.Scenario
+	var fixed []*runner.Scenario
 	for _, flaw := range flaws.All {
 		repro := storedFailure(b, flaw.Name)
-		repros, fixed = append(repros, repro), append(fixed, scenarios.New(repro.Scenario, flaw.Fixed))
+		repros, fixed = append(repros, repro), append(fixed, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
 	}
 
 	b.Run("100 seeds", func(b *testing.B) {
 		for b.Loop() {
 			for _, s := range fixed {
 				for seed := range uint64(100) {
-					if _, err := s.Run(b.Context(), scenarios.Config{Seed: seed, Mixed: true}); err != nil {
+					if _, err := s.Run(b.Context(), runner.Config{Seed: seed, Mixed: true}); err != nil {
 						b.Fatal(err)
 					}
 				}

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
@@ -70,7 +70,7 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		s.guesses++
 		events += result.Counts.Events
 		s.applied = max(s.applied, len(s.Listed.List)-len(skippedOf(s.Listed.List, result)))
-		next.fit = friend.Of(result.World).Fit()
+		next.fit = conduct.Of(result.World).Fit()
 		isBetter := next.fit.Score > best.fit.Score || isGuess && next.fit.Score == best.fit.Score
 		if isBetter && !narrows { // which has not tried the reading
 			*best = next
@@ -141,14 +141,14 @@ func nextReading(best reading, draw *choice.Stream) reading {
 }
 
 // guessed returns the run of the list with a guess.
-func (r savedRun) guessed(guess steplist.Guess) scenarios.Config {
+func (r savedRun) guessed(guess steplist.Guess) runner.Config {
 	config := r.Reported()
 	config.Steps.Guess = &guess
 	return config
 }
 
 // withOtherTiming fits a run to timeouts and workloads that may have changed.
-func withOtherTiming(c scenarios.Config, draw *choice.Stream) scenarios.Config {
+func withOtherTiming(c runner.Config, draw *choice.Stream) runner.Config {
 	list := c.Steps
 	list.Steps = slices.Clone(list.Steps)
 	if draw.N(2) == 0 {
@@ -224,9 +224,9 @@ func repeatOperations(list *steplist.List, times int) {
 
 // withoutGuess returns a run that fails with the steps which a guess has taken, so that it can be shrunk and saved. If there
 // is none, it returns the run with the guess.
-func (s *search) withoutGuess(ctx context.Context, guessed *scenarios.Result) *scenarios.Result {
+func (s *search) withoutGuess(ctx context.Context, guessed *runner.Result) *runner.Result {
 	config := guessed.Config
-	config.Steps = config.Steps.With(steplist.Timed(friend.Of(guessed.World).Taken()))
+	config.Steps = config.Steps.With(steplist.Timed(conduct.Of(guessed.World).Taken()))
 	config.Steps.Guess = nil
 	plain, err := s.how.executor().Try(ctx, config)
 	if err != nil || !s.fails(plain.Violations) {

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -98,15 +98,15 @@ func (l *lock) Receive(from sim.NodeID, m sim.Message) {
 	l.world.Never(l.property, !l.fixed && slices.Equal(l.dialed, combination))
 }
 
-func (e edition) scenario() *scenarios.Scenario {
-	return scenarios.New("lock", func(w *sim.World) scenarios.Setup {
+func (e edition) scenario() *runner.Scenario {
+	return runner.New("lock", func(w *sim.World) runner.Setup {
 		if e.monitor {
 			w.AddNode("monitor", func() sim.Node { return new(inbox) })
 		}
 		var lockID sim.NodeID
 		w.AddNode("dialer", func() sim.Node { return &dialer{edition: e, lock: lockID} })
 		lockID = w.AddNode(e.lock, func() sim.Node { return &lock{edition: e, world: w} })
-		return scenarios.Setup{Faults: "mix", Core: len(w.Servers()), Span: time.Second}
+		return runner.Setup{Faults: "mix", Core: len(w.Servers()), Span: time.Second}
 	})
 }
 
@@ -115,14 +115,14 @@ var firstEdition = edition{lock: "lock", property: "the lock opens", timeout: 10
 // savedCombination returns a file whose list opens the lock.
 func savedCombination(t *testing.T) *store.Repro {
 	t.Helper()
-	run := func(list *steplist.List) *scenarios.Result {
-		r, err := firstEdition.scenario().Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Steps: list})
+	run := func(list *steplist.List) *runner.Result {
+		r, err := firstEdition.scenario().Run(t.Context(), runner.Config{Plan: faults.Plan{}, Steps: list})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return r
 	}
-	taken := steplist.Timed(friend.Of(run(&steplist.List{Observe: true}).World).Taken())
+	taken := steplist.Timed(conduct.Of(run(&steplist.List{Observe: true}).World).Taken())
 	steps := []steplist.Step{taken[0]}
 	for _, n := range combination {
 		i := slices.IndexFunc(taken, func(s steplist.Step) bool { return s.Do == steplist.Deliver && s.N == n })
@@ -200,24 +200,24 @@ func (n *ticker) work() {
 func (*ticker) Receive(sim.NodeID, sim.Message) {}
 
 func TestListWaitsAsLongAsTodaysTimersNeed(t *testing.T) {
-	busyAt := func(at time.Duration) *scenarios.Scenario {
-		return scenarios.New("ticker", func(w *sim.World) scenarios.Setup {
+	busyAt := func(at time.Duration) *runner.Scenario {
+		return runner.New("ticker", func(w *sim.World) runner.Setup {
 			busy := new(bool)
 			w.AddNode("ticker", func() sim.Node { return &ticker{at: at, busy: busy} })
-			return scenarios.Setup{Faults: "crash", Span: time.Second}
+			return runner.Setup{Faults: "crash", Span: time.Second}
 		})
 	}
 	crash := faults.Entry{At: 301500 * time.Microsecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	s := busyAt(300 * time.Millisecond)
-	observed, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{crash}, Steps: &steplist.List{Observe: true}})
+	observed, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{crash}, Steps: &steplist.List{Observe: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps := steplist.Timed(friend.Of(observed.World).Taken())
+	steps := steplist.Timed(conduct.Of(observed.World).Taken())
 	for i := range steps {
 		steps[i].At = 0
 	}
-	listed, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Steps: &steplist.List{Steps: steps}})
+	listed, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}, Steps: &steplist.List{Steps: steps}})
 	if err != nil || listed.Verdict != checkers.Violated {
 		t.Fatalf("the list does not fail, with the error %v", err)
 	}
@@ -248,13 +248,13 @@ func TestExactReplayMakesNoGuess(t *testing.T) {
 }
 
 func TestRenamedNodeDrawsTheNumbersOfItsOldName(t *testing.T) {
-	lottery := func(name string, bad uint64) *scenarios.Scenario {
-		return scenarios.New("lottery", func(w *sim.World) scenarios.Setup {
+	lottery := func(name string, bad uint64) *runner.Scenario {
+		return runner.New("lottery", func(w *sim.World) runner.Setup {
 			w.Go(name, func(p *sim.Process) { p.Always("good luck", p.Rand("lucky ticket").N(1<<60) != bad) })
-			return scenarios.Setup{Faults: "calm"}
+			return runner.Setup{Faults: "calm"}
 		})
 	}
-	config := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Calm(7).Mode()}
+	config := runner.Config{Plan: faults.Plan{}, Choices: choice.Calm(7).Mode()}
 	bad := choice.NewStream(choice.Calm(7), "rand", "player 1 lucky ticket").N(1 << 60)
 	saved, err := lottery("player 1", bad).Run(t.Context(), config)
 	if err != nil || saved.Verdict != checkers.Violated {

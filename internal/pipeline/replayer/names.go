@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -43,7 +43,7 @@ func ofPlace(operation string) string {
 // A renaming has the replacements of some names.
 type renaming map[name]string
 
-func (r renaming) apply(c scenarios.Config) scenarios.Config {
+func (r renaming) apply(c runner.Config) runner.Config {
 	if len(r) == 0 {
 		return c
 	}
@@ -51,7 +51,7 @@ func (r renaming) apply(c scenarios.Config) scenarios.Config {
 }
 
 // namesIn returns the distinct names of some runs, in order.
-func namesIn(configs ...scenarios.Config) (names []name) {
+func namesIn(configs ...runner.Config) (names []name) {
 	for _, c := range configs {
 		mapNames(c, func(n name) string {
 			if n.text != "" && !slices.Contains(names, n) {
@@ -64,7 +64,7 @@ func namesIn(configs ...scenarios.Config) (names []name) {
 }
 
 // mapNames returns a copy of a run in which each name, also an empty one, is replaced.
-func mapNames(c scenarios.Config, replace func(name) string) scenarios.Config {
+func mapNames(c runner.Config, replace func(name) string) runner.Config {
 	c.Plan, c.Overrides = slices.Clone(c.Plan), slices.Clone(c.Overrides)
 	for i, e := range c.Plan {
 		c.Plan[i].Fault = mapNamesOfFault(e.Fault, replace)

@@ -3,15 +3,15 @@ package replayer
 import (
 	"context"
 	"fmt"
-	"slices"
-	"strings"
-
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"slices"
+	"strings"
 )
 
 // Faults and steps have the numbers of their nodes, which change when the world gets another node before them.
@@ -28,7 +28,7 @@ func (n numbering) of(saved int) int {
 }
 
 // renumberings returns the saved run with each likely numbering of its nodes in a world, the most likely first.
-func (r savedRun) renumberings(ctx context.Context, how Options, w *sim.World) (all []savedRun) {
+func (r savedRun) renumberings(ctx context.Context, how Options, w *engine.World) (all []savedRun) {
 	today := runspec.NodeNames(w)
 	numberings := numberingsByName(r.Nodes, today)
 	if r.Nodes == nil {
@@ -134,7 +134,7 @@ func numberingsByName(saved, today []string) (all []numbering) {
 
 // shiftedNumberings is for a file without names. After its own numbers come those with up to two nodes more, or one less, at
 // some place. Only a list can tell which of them fits.
-func (r savedRun) shiftedNumberings(w *sim.World, nodes int) []numbering {
+func (r savedRun) shiftedNumberings(w *engine.World, nodes int) []numbering {
 	all := []numbering{nil}
 	if r.Listed == nil {
 		return all
@@ -165,7 +165,7 @@ func (r savedRun) shiftedNumberings(w *sim.World, nodes int) []numbering {
 }
 
 // keepsClients reports whether a numbering gives all operations of a list to clients.
-func keepsClients(list []steplist.Step, n numbering, w *sim.World) bool {
+func keepsClients(list []steplist.Step, n numbering, w *engine.World) bool {
 	return !slices.ContainsFunc(list, func(s steplist.Step) bool {
 		return s.Do == steplist.Operation && w.Client(sim.NodeID(n.of(s.Node))) == 0
 	})

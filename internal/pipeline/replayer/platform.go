@@ -5,9 +5,10 @@ import (
 
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // foreignOrigin returns that of the saved failure if the platform may be why a replay is another run, and otherwise nil.
@@ -31,7 +32,9 @@ func (r savedRun) foreignOriginOfNodes(sameTrace bool) *origin.Origin {
 	return &saved
 }
 
-func hasRealCode(r *scenarios.Result) bool { return r.World.HasMachines() || executor.HasPrograms(r) }
+func hasRealCode(r *runner.Result) bool {
+	return host.Of(r.World).HasMachines() || executor.HasPrograms(r)
+}
 
 // samePrograms reports whether the programs of a run have the code of the saved ones.
 func (r savedRun) samePrograms(now store.Versions) bool {

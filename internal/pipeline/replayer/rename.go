@@ -10,22 +10,22 @@ import (
 	"strings"
 
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
 // A renamer guesses what the names of a saved run are called today.
 type renamer struct {
 	survey *survey
-	saved  scenarios.Config
-	recurs func(*scenarios.Result) bool
+	saved  runner.Config
+	recurs func(*runner.Result) bool
 
 	left   int             // runs that it may still make
 	tried  map[string]bool // the renamings so far
 	best   renaming        // with which most of the saved run applies
 	misfit int             // the faults and choices that still don't
 
-	found *scenarios.Result // the run with best, if that has the failure
+	found *runner.Result // the run with best, if that has the failure
 	err   error
 }
 

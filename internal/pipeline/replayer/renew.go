@@ -8,22 +8,21 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Options say how [Renew] runs.
 type Options struct {
-	Scenario *scenarios.Scenario
+	Scenario *runner.Scenario
 	Record   bool           // a trace of the run that it returns
 	Exact    bool           // make only the run of the file
 	Ignore   *regexp.Regexp // known failures, for runs near the saved one
 
 	// These are of the search that the test makes today.
-	Parameters scenarios.Values
+	Parameters runner.Values
 	HasPlan    bool
 
 	// For, unless it is 0, is the real time for which the search near a saved failure goes on after its usual runs. From says
@@ -130,7 +129,7 @@ func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Repl
 		return nil, err
 	}
 	if result.Verdict != checkers.Violated {
-		friend.Of(result).SetUnknown(reason.New(reason.NotRepeatable, "a run near the saved one failed, "+
+		result.SetUnknown(reason.New(reason.NotRepeatable, "a run near the saved one failed, "+
 			"and held when it was repeated: it depends on something outside of its world"))
 		return r.compare(result), nil
 	}
@@ -152,7 +151,7 @@ func WithoutMistake(ctx context.Context, repro *store.Repro, how Options) (*Repl
 		return nil, err
 	}
 	if planted.Stale && result.Verdict == checkers.Holds {
-		friend.Of(result).SetUnknown(friend.Of(planted.Result).WhyUnknown())
+		result.SetUnknown(planted.Result.WhyUnknown())
 	}
 	replay := r.compare(result)
 	replay.Renewal = planted.Renewal
@@ -166,7 +165,7 @@ func (r *Replay) fails() bool { return r.Result.Verdict == checkers.Violated }
 
 // acquit lets a stale run hold, since a search has tested what it has not.
 func (r *Replay) acquit() {
-	friend.Of(r.Result).SetUnknown(reason.Reason{}) // which clears the reason
+	r.Result.SetUnknown(reason.Reason{}) // which clears the reason
 	r.Result.Verdict = checkers.Holds
 	r.Stale = false
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
@@ -18,14 +17,14 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // A Replay is the result of running a repro again.
 type Replay struct {
 	// Result is the run. Its verdict is unknown if it held without having tested what the repro describes.
-	Result        *scenarios.Result
+	Result        *runner.Result
 	SameTrace     bool // the trace hash is that of the repro: it is exactly the same run
 	SameViolation bool // the run has the expected violation, or none if none is expected
 	ListFails     bool // the list of steps of the file has the violation too
@@ -58,7 +57,7 @@ type savedRun struct{ *store.Repro }
 // Exact runs the repro again, with a structured trace if record is set. It
 // returns an error if the run is not possible, for example because the scenario
 // does not have a parameter or the planted mistake.
-func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario, record bool) (*Replay, error) {
+func Exact(ctx context.Context, repro *store.Repro, scenario *runner.Scenario, record bool) (*Replay, error) {
 	r := savedRun{repro}
 	if r.Listed == nil {
 		return r.replayPlan(ctx, scenario, record)
@@ -66,7 +65,7 @@ func Exact(ctx context.Context, repro *store.Repro, scenario *scenarios.Scenario
 	return r.replayBoth(ctx, scenario, record)
 }
 
-func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, record bool) (*Replay, error) {
+func (r savedRun) replayPlan(ctx context.Context, scenario *runner.Scenario, record bool) (*Replay, error) {
 	config := r.Config()
 	config.Record, config.Decisions = record, new(choicelog.Recorder)
 	result, err := executor.Run(ctx, scenario, config)
@@ -87,7 +86,7 @@ func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, 
 		missed = slices.DeleteFunc(missed, lacksNames)
 	}
 	if why := r.whyStale(replay, missed, config.Decisions.Decisions()); why != "" {
-		friend.Of(result).SetUnknown(reason.New(reason.Stale, why))
+		result.SetUnknown(reason.New(reason.Stale, why))
 		replay.Stale, replay.SameViolation = true, false
 	}
 	return replay, nil
@@ -95,7 +94,7 @@ func (r savedRun) replayPlan(ctx context.Context, scenario *scenarios.Scenario, 
 
 // replayRefused returns a stale replay if the scenario has refused the run only because of the name of a point, an
 // alternative or an action that it no longer declares. Otherwise it returns refusal.
-func (r savedRun) replayRefused(ctx context.Context, s *scenarios.Scenario, record bool, refusal error) (*Replay, error) {
+func (r savedRun) replayRefused(ctx context.Context, s *runner.Scenario, record bool, refusal error) (*Replay, error) {
 	config := r.Config()
 	config.Record, config.Plan = record, withoutNames(config.Plan)
 	if stuck := (*executor.StuckError)(nil); errors.As(refusal, &stuck) || len(config.Plan) == len(r.Plan) ||
@@ -109,7 +108,7 @@ func (r savedRun) replayRefused(ctx context.Context, s *scenarios.Scenario, reco
 	if result.Verdict != checkers.Holds {
 		return r.compare(result), nil
 	}
-	friend.Of(result).SetUnknown(reason.New(reason.Stale, noLongerApply+"\n  "+refusal.Error()))
+	result.SetUnknown(reason.New(reason.Stale, noLongerApply+"\n  "+refusal.Error()))
 	replay := r.compare(result)
 	replay.Stale = true
 	return replay, nil
@@ -128,7 +127,7 @@ func withoutNames(plan faults.Plan) faults.Plan {
 const noLongerApply = "faults or choices of the saved run no longer apply"
 
 // compare compares a run with the saved one.
-func (r savedRun) compare(result *scenarios.Result) *Replay {
+func (r savedRun) compare(result *runner.Result) *Replay {
 	now := store.VersionsOf(result)
 	foreign := r.foreignOriginOfNodes(result.Hash == r.TraceHash)
 	if hasRealCode(result) {
@@ -163,7 +162,7 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 
 // drawsItsPlan reports whether the plan is the one that the scenario draws from the seed today, as in a run that was
 // not shrunk. Such a plan has only names that exist, and some of its faults had no effect in the saved run either.
-func (r savedRun) drawsItsPlan(ctx context.Context, s *scenarios.Scenario) bool {
+func (r savedRun) drawsItsPlan(ctx context.Context, s *runner.Scenario) bool {
 	config := r.Config()
 	config.Plan = nil
 	drawn, err := executor.Run(ctx, s, config)
@@ -179,7 +178,7 @@ func (r savedRun) looksUnshrunk() bool {
 
 // lacksNames reports whether a fault names nothing in the code, such as a point or a type of message.
 func lacksNames(e faults.Entry) bool {
-	return len(namesIn(scenarios.Config{Plan: faults.Plan{e}})) == 0
+	return len(namesIn(runner.Config{Plan: faults.Plan{e}})) == 0
 }
 
 // whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed
@@ -205,7 +204,7 @@ func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choicelog.
 // A fix changes what a run does after its faults, so it often leaves overrides unused: data that is synced now can't
 // be torn, and a message that is no longer sent can't be slow. If there are faults, an override is therefore lost only
 // if the run has nothing that it could be about. Without faults, the overrides are all that made the run fail.
-func lostChoices(r *scenarios.Result, made []choicelog.Decision) (lost []string) {
+func lostChoices(r *runner.Result, made []choicelog.Decision) (lost []string) {
 	for _, o := range r.UnusedOverrides() {
 		applies := false
 		switch _, kind, _ := strings.Cut(o.Subject, " "); {
@@ -228,7 +227,7 @@ func lostChoices(r *scenarios.Result, made []choicelog.Decision) (lost []string)
 
 // CheckRepeats reports whether the run is the same when it is made again. If not, its difference from the saved one says
 // nothing about changes of the code, and so it no longer holds.
-func (r *Replay) CheckRepeats(ctx context.Context, scenario *scenarios.Scenario) bool {
+func (r *Replay) CheckRepeats(ctx context.Context, scenario *runner.Scenario) bool {
 	if r.SameTrace {
 		return true
 	}
@@ -239,7 +238,7 @@ func (r *Replay) CheckRepeats(ctx context.Context, scenario *scenarios.Scenario)
 		return true
 	}
 	if r.Result.Verdict == checkers.Holds {
-		friend.Of(r.Result).SetUnknown(reason.New(reason.NotRepeatable, "the code is not deterministic"))
+		r.Result.SetUnknown(reason.New(reason.NotRepeatable, "the code is not deterministic"))
 	}
 	return false
 }

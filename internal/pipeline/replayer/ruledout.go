@@ -8,23 +8,22 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
 // exceedsMaxDelay returns why a saved run that has held says nothing, if today's limit on delays is the reason. Otherwise it
 // returns "".
-func (r savedRun) exceedsMaxDelay(ctx context.Context, how Options, held *scenarios.Result) string {
+func (r savedRun) exceedsMaxDelay(ctx context.Context, how Options, held *runner.Result) string {
 	// The network cuts delays short without a word, so only a run without that limit shows whether it is the reason.
-	limit := friend.Of(held).Shape().MaxDelay
+	limit := held.Shape().MaxDelay
 	if limit == 0 {
 		return ""
 	}
 	runs := how.executor()
-	runs.Scenario = afterBuild(runs.Scenario, func(_ *sim.World, setup *scenarios.Setup) { setup.MaxDelay = 0 })
+	runs.Scenario = afterBuild(runs.Scenario, func(_ *sim.World, setup *runner.Setup) { setup.MaxDelay = 0 })
 	unlimited, err := runs.Try(ctx, r.Config())
 	if err != nil || unlimited.Verdict != checkers.Violated || !r.matches(unlimited.Verdict, unlimited.Violations) {
 		return ""
@@ -57,7 +56,7 @@ func delaysBeyond(limit time.Duration) func(faults.Entry) bool {
 	return func(e faults.Entry) bool {
 		switch f := e.Fault.(type) {
 		case faults.Delay:
-			ofPCT := f.By == scenarios.DelayAll.Fault.(faults.Delay).By // which leaves the limit to the network
+			ofPCT := f.By == runner.DelayAll.Fault.(faults.Delay).By // which leaves the limit to the network
 			return time.Duration(f.By) > limit && !ofPCT
 		case faults.Place:
 			return time.Duration(f.By) > limit

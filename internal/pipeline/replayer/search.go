@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -30,8 +30,8 @@ type search struct {
 	held    int    // of the runs near the plan
 	gone    []name // of the plan, for which others were tried
 
-	found   *scenarios.Result // the run that fails, or nil
-	renewal string            // how it was found
+	found   *runner.Result // the run that fails, or nil
+	renewal string         // how it was found
 }
 
 // searched counts the runs of a search.
@@ -85,7 +85,7 @@ func (s *search) run(ctx context.Context, numberings []savedRun) error {
 
 func (s *search) searchNearPlan(ctx context.Context) error {
 	// A list follows the names of messages by itself.
-	followsNames := s.Listed == nil || s.Mistake != "" || len(namesIn(scenarios.Config{Plan: s.Listed.Plan})) > 0
+	followsNames := s.Listed == nil || s.Mistake != "" || len(namesIn(runner.Config{Plan: s.Listed.Plan})) > 0
 	if s.replay.Stale && followsNames {
 		err := s.followRenames(ctx)
 		if err != nil || s.found != nil {
@@ -123,7 +123,7 @@ func (s *search) followRenames(ctx context.Context) error {
 		}
 	}
 	s.names = renamer{survey: s.survey, saved: s.near.saved, left: guesses}
-	s.names.recurs = func(r *scenarios.Result) bool { return s.fails(r.Violations) }
+	s.names.recurs = func(r *runner.Result) bool { return s.fails(r.Violations) }
 	s.names.fit(ctx)
 	s.gone = s.survey.gone(s.near.saved)
 	s.found, s.renewal = s.names.found, "it fails with "+s.names.describe()
@@ -131,10 +131,10 @@ func (s *search) followRenames(ctx context.Context) error {
 }
 
 // surveyRuns returns runs that show many names. Some of those occur only under faults.
-func (s *search) surveyRuns(seeds int) []scenarios.Config {
+func (s *search) surveyRuns(seeds int) []runner.Config {
 	saved := s.near.saved
 	saved.Plan = append(faults.Plan{}, s.replay.Result.Plan...) // without what the world refuses
-	configs := []scenarios.Config{saved}
+	configs := []runner.Config{saved}
 	for seed := range uint64(seeds) {
 		config := s.near.larger
 		config.Seed, config.Plan = seed, saved.Plan
@@ -163,7 +163,7 @@ func (s *search) widen(ctx context.Context) error {
 
 // varyPlan makes runs of the neighborhood until one fails.
 func (s *search) varyPlan(ctx context.Context, b budget) error {
-	configs := func(yield func(scenarios.Config) bool) {
+	configs := func(yield func(runner.Config) bool) {
 		for i := range b.runs {
 			run := s.first + i
 			config := s.names.guess(run).apply(s.near.config(run))

@@ -8,17 +8,17 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // failing returns the first run with a plan that fails.
-func failing(t *testing.T, s *scenarios.Scenario, plan ...faults.Entry) *scenarios.Result {
+func failing(t *testing.T, s *runner.Scenario, plan ...faults.Entry) *runner.Result {
 	t.Helper()
 	for seed := range uint64(5000) {
-		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Plan: append(faults.Plan{}, plan...)})
+		r, err := s.Run(t.Context(), runner.Config{Seed: seed, Plan: append(faults.Plan{}, plan...)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -30,7 +30,7 @@ func failing(t *testing.T, s *scenarios.Scenario, plan ...faults.Entry) *scenari
 	return nil
 }
 
-func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay {
+func renew(t *testing.T, r *store.Repro, s *runner.Scenario) *replayer.Replay {
 	t.Helper()
 	replay, err := replayer.Renew(t.Context(), r, replayer.Options{Scenario: s})
 	if err != nil {
@@ -40,10 +40,10 @@ func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay
 }
 
 // lottery fails if it draws the bad one of some tickets.
-func lottery(tickets, bad uint64) *scenarios.Scenario {
-	return scenarios.New("lottery", func(w *sim.World) scenarios.Setup {
+func lottery(tickets, bad uint64) *runner.Scenario {
+	return runner.New("lottery", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) { p.Always("good luck", p.Rand("ticket").N(tickets) != bad) })
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 }
 
@@ -77,8 +77,8 @@ type (
 )
 
 // greeter fails if only its greeting arrives.
-func greeter(fixed bool, messages ...sim.Message) *scenarios.Scenario {
-	return scenarios.New("greeter", func(w *sim.World) scenarios.Setup {
+func greeter(fixed bool, messages ...sim.Message) *runner.Scenario {
+	return runner.New("greeter", func(w *sim.World) runner.Setup {
 		w.Serve("sender", func(p *sim.Process) {
 			p.Sleep(time.Millisecond)
 			for _, m := range messages {
@@ -89,7 +89,7 @@ func greeter(fixed bool, messages ...sim.Message) *scenarios.Scenario {
 		got := new(inbox)
 		w.AddNode("receiver", func() sim.Node { return got })
 		w.At(time.Second, func() { w.Always("more follows", fixed || len(*got) != 1 || (*got)[0] != hello{}) })
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 }
 
@@ -114,15 +114,15 @@ func TestSearchFollowsRenamedMessages(t *testing.T) {
 }
 
 func TestSearchLeavesOutFaultsThatTheSetupHasRuledOut(t *testing.T) {
-	fragile := func(without ...string) *scenarios.Scenario {
-		return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
+	fragile := func(without ...string) *runner.Scenario {
+		return runner.New("fragile", func(w *sim.World) runner.Setup {
 			starts := 0
 			w.Serve("server", func(p *sim.Process) {
 				starts++
 				p.Always("it starts once", starts == 1)
 				p.Sleep(sim.MaxTime)
 			})
-			return scenarios.Setup{Faults: "mix", Without: without}
+			return runner.Setup{Faults: "mix", Without: without}
 		})
 	}
 	crash := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -17,8 +16,8 @@ import (
 
 // withinSetup returns the saved run as today's Setup allows it, which is r itself if it allows all of it. First is any run of the
 // file. RuledOut says which fault was left out, if one was.
-func (r savedRun) withinSetup(how Options, first *scenarios.Result) (fitted savedRun, ruledOut string) {
-	world := friend.Of(first)
+func (r savedRun) withinSetup(how Options, first *runner.Result) (fitted savedRun, ruledOut string) {
+	world := first
 	if world.General() { // the parameters and faults of a bundled scenario are the user's choice
 		return r, ""
 	}
@@ -75,8 +74,8 @@ func (r savedRun) orElse(other *store.Repro) savedRun {
 
 // todaysParameters returns those of the file with the bound and the clients that the Setup has stated since. Given are the
 // parameters of today's search.
-func (r savedRun) todaysParameters(stated, given scenarios.Values) scenarios.Values {
-	parameters := scenarios.Values{}
+func (r savedRun) todaysParameters(stated, given runner.Values) runner.Values {
+	parameters := runner.Values{}
 	maps.Copy(parameters, r.Parameters)
 	switch {
 	case given["bound"] != "":

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +20,7 @@ import (
 //
 // A list has few times in it, so it often still fails after a change of timeouts that lets the plan pass. Then its run is
 // the result.
-func (r savedRun) replayBoth(ctx context.Context, s *scenarios.Scenario, record bool) (*Replay, error) {
+func (r savedRun) replayBoth(ctx context.Context, s *runner.Scenario, record bool) (*Replay, error) {
 	config := r.Reported()
 	config.Record = record
 	listed, listErr := executor.Run(ctx, s, config)
@@ -48,7 +48,7 @@ func (r savedRun) replayBoth(ctx context.Context, s *scenarios.Scenario, record 
 	case listed.Verdict != checkers.Violated:
 		planned.AboutList = replay.AboutList
 	case planned.SameViolation && replay.SameViolation:
-		friend.Of(planned.Result).Pair(listed)
+		planned.Result.Pair(listed)
 		planned.ListFails = true
 	case replay.SameViolation, planned.held():
 		return replay, nil
@@ -60,7 +60,7 @@ func (r savedRun) replayBoth(ctx context.Context, s *scenarios.Scenario, record 
 func (r savedRun) hasOnlyList() bool { return r.Listed != nil && (r.Listed.Only || r.Violation == nil) }
 
 // compareList is compare for the run of the list.
-func (r savedRun) compareList(listed *scenarios.Result) *Replay {
+func (r savedRun) compareList(listed *runner.Result) *Replay {
 	replay := r.compare(listed)
 	replay.SameTrace = listed.Hash == r.Listed.TraceHash
 	if listed.Verdict != checkers.Violated {
@@ -70,7 +70,7 @@ func (r savedRun) compareList(listed *scenarios.Result) *Replay {
 }
 
 // Skipped says which steps of its list a run has not taken, in a sentence without its period. It returns "" if there are none.
-func Skipped(r *scenarios.Result) string {
+func Skipped(r *runner.Result) string {
 	if r.Config.Steps == nil {
 		return ""
 	}
@@ -90,9 +90,9 @@ func Skipped(r *scenarios.Result) string {
 }
 
 // skippedOf returns the steps of a list that a run has not taken.
-func skippedOf(list []steplist.Step, r *scenarios.Result) []steplist.Step {
+func skippedOf(list []steplist.Step, r *runner.Result) []steplist.Step {
 	taken := make(map[int]bool)
-	for _, t := range friend.Of(r.World).Taken() {
+	for _, t := range conduct.Of(r.World).Taken() {
 		taken[t.ID] = true
 	}
 	return slices.DeleteFunc(slices.Clone(list), func(s steplist.Step) bool { return taken[s.ID] })
@@ -100,11 +100,11 @@ func skippedOf(list []steplist.Step, r *scenarios.Result) []steplist.Step {
 
 // withoutMistake makes a run again without its planted mistake, and also its list of steps. If only that fails, it is
 // the result.
-func withoutMistake(ctx context.Context, s *scenarios.Scenario, planted *scenarios.Result) (*scenarios.Result, error) {
+func withoutMistake(ctx context.Context, s *runner.Scenario, planted *runner.Result) (*runner.Result, error) {
 	config := planted.Config
 	config.Mistake, config.Parameters = "", planted.Values
 	result, err := executor.Run(ctx, s, config)
-	plantedList := friend.Of(planted).Listed()
+	plantedList := planted.Listed()
 	if err != nil || plantedList == planted {
 		return result, err
 	}
@@ -113,7 +113,7 @@ func withoutMistake(ctx context.Context, s *scenarios.Scenario, planted *scenari
 	case err != nil:
 		return nil, err
 	case listed.Verdict == result.Verdict:
-		friend.Of(result).Pair(listed)
+		result.Pair(listed)
 	case listed.Verdict == checkers.Violated:
 		return listed, nil
 	}

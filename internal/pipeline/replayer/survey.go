@@ -5,12 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -27,18 +29,18 @@ type survey struct {
 
 func newSurvey(e executor.Executor, wanted []name) *survey {
 	s := &survey{executor: e, wanted: wanted, seen: make(map[name]bool), injected: make(map[string]bool)}
-	s.executor.Scenario = afterBuild(e.Scenario, func(w *sim.World, _ *scenarios.Setup) {
-		friend.Of(w).AtPasses(s.notePass)
+	s.executor.Scenario = afterBuild(e.Scenario, func(w *sim.World, _ *runner.Setup) {
+		watch.AtOperations((*engine.World)(w), s.notePass)
 	})
 	return s
 }
 
 // afterBuild returns a scenario that also calls f with each world that it has built.
-func afterBuild(s *scenarios.Scenario, f func(*sim.World, *scenarios.Setup)) *scenarios.Scenario {
+func afterBuild(s *runner.Scenario, f func(*sim.World, *runner.Setup)) *runner.Scenario {
 	other := *s
-	other.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	other.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup := s.Build(w, values, mistake)
-		if friend.Of(w).Purpose() == nil { // another one only serves the world of the run
+		if host.Of((*engine.World)(w)).Purpose() == nil { // another one only serves the world of the run
 			f(w, &setup)
 		}
 		return setup
@@ -46,8 +48,8 @@ func afterBuild(s *scenarios.Scenario, f func(*sim.World, *scenarios.Setup)) *sc
 	return &other
 }
 
-func (s *survey) notePass(p *friend.Pass) {
-	of := ofPlace(p.Operation)
+func (s *survey) notePass(p *engine.Operation) {
+	of := ofPlace(p.Op)
 	if slices.ContainsFunc(s.wanted, func(n name) bool { return n.of == of }) { // call stacks are costly
 		in, _ := p.Where()
 		s.note(of, in, p.Kind)
@@ -65,19 +67,19 @@ func (s *survey) note(of string, texts ...string) {
 }
 
 // run makes a run, and notes its names.
-func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (s *survey) run(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	config.Decisions = new(choicelog.Recorder)
 	r, err := s.executor.Try(ctx, config)
 	if err != nil {
 		return nil, err
 	}
 	r.Config.Decisions = nil
-	shape := friend.Of(r).Shape()
+	shape := r.Shape()
 	s.note(ofPoint, shape.Points...)
 	s.note(ofAlternative, shape.Alternatives...)
-	s.note(ofAlternative, friend.Of(r.World).Offered()...)
+	s.note(ofAlternative, r.World.Offered()...)
 	s.note(ofAction, shape.Actions...)
-	s.note(ofMessage, sorted.Keys(friend.Of(r.World).Net().SentByName())...)
+	s.note(ofMessage, sorted.Keys(r.World.Network().SentByName())...)
 	for _, client := range r.World.Clients() {
 		s.note(ofClient, r.World.Name(client))
 	}
@@ -96,7 +98,7 @@ func (s *survey) run(ctx context.Context, config scenarios.Config) (*scenarios.R
 }
 
 // gone returns the names of some runs that no run of the survey has had.
-func (s *survey) gone(configs ...scenarios.Config) []name {
+func (s *survey) gone(configs ...runner.Config) []name {
 	return slices.DeleteFunc(namesIn(configs...), func(n name) bool { return s.seen[n] })
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -42,7 +42,7 @@ func (v variation) factor(percent int) factor {
 }
 
 // sometimes makes each change with a probability of one half.
-func (v variation) sometimes(c scenarios.Config, changes ...func(scenarios.Config) scenarios.Config) scenarios.Config {
+func (v variation) sometimes(c runner.Config, changes ...func(runner.Config) runner.Config) runner.Config {
 	for _, change := range changes {
 		if v.draw.N(2) == 0 {
 			c = change(c)
@@ -52,7 +52,7 @@ func (v variation) sometimes(c scenarios.Config, changes ...func(scenarios.Confi
 }
 
 // reseeded gives new answers to the choices that have no override.
-func (v variation) reseeded(c scenarios.Config) scenarios.Config {
+func (v variation) reseeded(c runner.Config) runner.Config {
 	c.Seed = v.draw.N(1 << 32)
 	c.Choices = seeded(c.Choices)
 	return c
@@ -67,7 +67,7 @@ func seeded(m choice.Mode) choice.Mode {
 }
 
 // stretched multiplies all times of the faults by one factor, which follows code that has become faster or slower.
-func (v variation) stretched(c scenarios.Config) scenarios.Config {
+func (v variation) stretched(c runner.Config) runner.Config {
 	f := v.factor(15)
 	c.Plan = slices.Clone(c.Plan)
 	for i, e := range c.Plan {
@@ -100,7 +100,7 @@ func edited(f faults.Fault, edit func(reflect.Value)) faults.Fault {
 }
 
 // recounted moves what happens at the n-th message or operation, since a shorter period makes more of them.
-func (v variation) recounted(c scenarios.Config) scenarios.Config {
+func (v variation) recounted(c runner.Config) runner.Config {
 	f := v.factor(15)
 	c.Plan = slices.Clone(c.Plan)
 	for i, e := range c.Plan {
@@ -115,7 +115,7 @@ func (v variation) recounted(c scenarios.Config) scenarios.Config {
 }
 
 // retimed multiplies the random durations that the code has drawn, such as its timeouts, by one factor.
-func (v variation) retimed(c scenarios.Config) scenarios.Config {
+func (v variation) retimed(c runner.Config) runner.Config {
 	f := v.factor(15)
 	c.Overrides = slices.Clone(c.Overrides)
 	for i, o := range c.Overrides {
@@ -128,7 +128,7 @@ func (v variation) retimed(c scenarios.Config) scenarios.Config {
 }
 
 // shifted changes when some faults begin, and how long they last.
-func (v variation) shifted(c scenarios.Config) scenarios.Config {
+func (v variation) shifted(c runner.Config) runner.Config {
 	c.Plan = slices.Clone(c.Plan)
 	for i := range c.Plan {
 		e := &c.Plan[i]
@@ -144,7 +144,7 @@ func (v variation) shifted(c scenarios.Config) scenarios.Config {
 }
 
 // repicked lets the faults that react aim at other names. Their picks depend on the names, so a rename changes them.
-func (v variation) repicked(c scenarios.Config) scenarios.Config {
+func (v variation) repicked(c runner.Config) runner.Config {
 	c.Plan = slices.Clone(c.Plan)
 	for i, e := range c.Plan {
 		if f, ok := e.Fault.(faults.React); ok {
@@ -156,7 +156,7 @@ func (v variation) repicked(c scenarios.Config) scenarios.Config {
 }
 
 // swapped exchanges two of the servers in the faults.
-func (v variation) swapped(c scenarios.Config) scenarios.Config {
+func (v variation) swapped(c runner.Config) runner.Config {
 	if v.servers < 2 {
 		return c
 	}

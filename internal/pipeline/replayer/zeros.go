@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/sim/choice"
@@ -49,7 +48,7 @@ func (r savedRun) confirm(ctx context.Context, how Options, withZeros *Replay) (
 		return nil, err
 	}
 	if !random.fails() {
-		friend.Of(withZeros.Result).SetUnknown(reason.New(reason.Stale, onlyZerosFail))
+		withZeros.Result.SetUnknown(reason.New(reason.Stale, onlyZerosFail))
 		withZeros.Result.Violations = nil
 		withZeros.Stale, withZeros.SameViolation = true, false
 	}

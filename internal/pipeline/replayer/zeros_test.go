@@ -7,15 +7,15 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // issuing has a server that draws an ID of some digits with so many values every 100 ms, for a second. Bad says which are wrong besides.
-func issuing(digits int, values uint64, bad func(issued int) bool) *scenarios.Scenario {
-	return scenarios.New("issuing", func(w *sim.World) scenarios.Setup {
+func issuing(digits int, values uint64, bad func(issued int) bool) *runner.Scenario {
+	return runner.New("issuing", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			used := make(map[uint64]bool)
 			for range 10 {
@@ -29,16 +29,16 @@ func issuing(digits int, values uint64, bad func(issued int) bool) *scenarios.Sc
 			}
 			p.Sleep(sim.MaxTime)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 }
 
 func never(int) bool { return false }
 
 // withZeros returns the repro of a run as the releases up to cda66467 have shrunk it.
-func withZeros(t *testing.T, s *scenarios.Scenario) *store.Repro {
+func withZeros(t *testing.T, s *runner.Scenario) *store.Repro {
 	t.Helper()
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}})
+	r, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}})
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatalf("the run does not fail, with the error %v", err)
 	}

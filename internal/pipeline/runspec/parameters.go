@@ -12,13 +12,13 @@ import (
 
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/textfile"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // ReadParameters returns a configuration with parameters such as "clients=10". The value of
 // faults can be a profile, or a file with a plan. Notes say where that may not mean what its writer thinks.
-func ReadParameters(assignments []string) (config scenarios.Config, notes []string, err error) {
+func ReadParameters(assignments []string) (config runner.Config, notes []string, err error) {
 	config.Parameters = make(map[string]string)
 	given := make(map[string]string)
 	for _, assignment := range assignments {
@@ -45,7 +45,7 @@ func openPlan(path string) (plan faults.Plan, notes []string, err error) {
 	file, err := textfile.Open(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && filepath.Ext(path) == "":
-		unknown := &scenarios.UnknownError{What: "profile", Name: path}
+		unknown := &runner.UnknownError{What: "profile", Name: path}
 		for _, p := range faults.Profiles() {
 			unknown.Known = append(unknown.Known, p.ID)
 		}

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -61,7 +62,7 @@ func MapNodes(f faults.Fault, to func(sim.NodeID) sim.NodeID) faults.Fault {
 }
 
 // NodeNames returns the names of the servers and clients of a world, in the order of their numbers.
-func NodeNames(w *sim.World) []string {
+func NodeNames(w *engine.World) []string {
 	names := make([]string, len(w.Servers())+len(w.Clients()))
 	for i := range names {
 		names[i] = w.Name(sim.NodeID(i + 1))

@@ -5,7 +5,7 @@ import (
 	"maps"
 
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -17,7 +17,7 @@ const MaxBytes = 16 << 20
 // fleets describe runs with it and with nothing else.
 type RunSpec struct {
 	Scenario   string            `json:"scenario"`
-	Parameters scenarios.Values  `json:"parameters"`
+	Parameters runner.Values     `json:"parameters"`
 	Mistake    string            `json:"mistake,omitempty"`
 	Seed       uint64            `json:"seed"`
 	Choices    choice.Mode       `json:"choices,omitzero"`
@@ -33,14 +33,14 @@ type RunSpec struct {
 
 // Of returns the description of a run. It has the fields of config that determine the run, not those that
 // observe it. It can't describe config.Source.
-func Of(scenario string, c scenarios.Config) RunSpec {
+func Of(scenario string, c runner.Config) RunSpec {
 	return RunSpec{scenario, c.Parameters, c.Mistake, c.Seed, c.Choices, c.Overrides, c.Plan, c.LimitPlan, c.Guard,
 		c.EventLimit, c.Mixed, c.WithoutC, c.Steps}
 }
 
 // Config returns the configuration of the run.
-func (s *RunSpec) Config() scenarios.Config {
-	return scenarios.Config{
+func (s *RunSpec) Config() runner.Config {
+	return runner.Config{
 		Parameters: s.Parameters, Mistake: s.Mistake, Seed: s.Seed, Choices: s.Choices, Overrides: s.Overrides,
 		Plan: s.Plan, LimitPlan: s.LimitPlan, Guard: s.Guard, EventLimit: s.EventLimit, Mixed: s.Mixed,
 		WithoutC: s.WithoutC, Steps: s.Steps,
@@ -49,7 +49,7 @@ func (s *RunSpec) Config() scenarios.Config {
 
 // WithParameter returns the configuration with a parameter set. It does not
 // modify config.Parameters.
-func WithParameter(config scenarios.Config, id, value string) scenarios.Config {
+func WithParameter(config runner.Config, id, value string) runner.Config {
 	config.Parameters = maps.Clone(config.Parameters)
 	if config.Parameters == nil {
 		config.Parameters = make(map[string]string)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -21,7 +21,7 @@ func (sh *shrinker) aimFault() {
 	if sh.shrunk.Runs++; err != nil {
 		return
 	}
-	var candidates []scenarios.Config
+	var candidates []runner.Config
 	for _, plan := range slices.Concat(swept.Places...) {
 		if len(plan) < len(sh.best.Plan) && sh.kinds[runspec.Aimed(plan).Then] > 0 && len(candidates) < samplesOfSmall {
 			candidate := sh.best

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A run that violates liveness goes on until its parameter "bound" has passed, while clients retry and servers
@@ -38,7 +38,7 @@ func (sh *shrinker) findShorterBounds() {
 }
 
 // isLongStall reports whether a run of nodes has spent many events on waiting for its bound.
-func isLongStall(r *scenarios.Result) bool {
+func isLongStall(r *runner.Result) bool {
 	const manyEvents = 8000
 	return r.Violations[0].Checker == "liveness" && r.Counts.Events >= manyEvents
 }
@@ -73,7 +73,7 @@ func (sh *shrinker) withShorterBound(step func()) {
 }
 
 // confirm makes a configuration the best run if it reproduces the violation with a bound, even if the shrink has ended.
-func (sh *shrinker) confirm(config scenarios.Config, bound string) bool {
+func (sh *shrinker) confirm(config runner.Config, bound string) bool {
 	config = runspec.WithParameter(config, "bound", bound)
 	result, _ := sh.run(context.WithoutCancel(sh.ctx), config)
 	if sh.shrunk.Runs++; !sh.reproduces(result) {

@@ -1,6 +1,6 @@
 package shrinker
 
-import "seedbed.example/scenarios"
+import "seedbed.example/internal/runner"
 
 // DefaultShrinkRuns is the most runs that a shrink makes by default. There are fewer if the runs are long or costly.
 const DefaultShrinkRuns = 30_000
@@ -111,12 +111,12 @@ func (sh *shrinker) keep() {
 
 // isFitToSave reports whether the file of a run is small enough to commit. On its way from a seed to a few choices, a run
 // with real code has thousands, each of which takes a line.
-func (sh *shrinker) isFitToSave(config *scenarios.Config) bool {
+func (sh *shrinker) isFitToSave(config *runner.Config) bool {
 	const mostOverrides = 400 // some 60 KB
 	return !sh.costly() || len(config.Overrides) <= max(mostOverrides, len(sh.start.Overrides))
 }
 
 // sizeOf returns the size of a run, without its choices.
-func sizeOf(r *scenarios.Result) Size {
+func sizeOf(r *runner.Result) Size {
 	return Size{Nodes: r.Servers, Faults: len(r.Plan), Operations: r.Operations}
 }

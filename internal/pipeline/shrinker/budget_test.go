@@ -3,7 +3,7 @@ package shrinker
 import (
 	"testing"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -18,7 +18,7 @@ func TestServiceIsShrunkUntilItIsTiny(t *testing.T) {
 	} {
 		sh := &shrinker{Shrink: Shrink{Search: 100, Searched: uint64(c.searched)}, service: true, machines: true}
 		sh.budget = sh.newBudget()
-		sh.shrunk.Result = &scenarios.Result{Plan: make(faults.Plan, c.faults), Operations: c.operations}
+		sh.shrunk.Result = &runner.Result{Plan: make(faults.Plan, c.faults), Operations: c.operations}
 		for !sh.spent() {
 			sh.shrunk.Runs++
 		}

@@ -11,31 +11,31 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // try runs candidates, several at a time, until one reproduces the violation.
 // That one, the first in order, becomes the best run. Candidates that failed to
 // reproduce it before are skipped.
-func (sh *shrinker) try(candidates []scenarios.Config) (index int, ok bool) {
-	return sh.tryEach(len(candidates), func(i int) scenarios.Config { return candidates[i] }, sh.running)
+func (sh *shrinker) try(candidates []runner.Config) (index int, ok bool) {
+	return sh.tryEach(len(candidates), func(i int) runner.Config { return candidates[i] }, sh.running)
 }
 
 // tryOne is try for one candidate.
-func (sh *shrinker) tryOne(candidate scenarios.Config) bool {
-	_, ok := sh.try([]scenarios.Config{candidate})
+func (sh *shrinker) tryOne(candidate runner.Config) bool {
+	_, ok := sh.try([]runner.Config{candidate})
 	return ok
 }
 
 // tryRandom is tryEach for candidates with other seeds or times, most of which hold. A run of nodes is given up when it has
 // become much longer than the best run, since its story would be longer too.
-func (sh *shrinker) tryRandom(n int, candidate func(int) scenarios.Config, more func() bool) (index int, ok bool) {
+func (sh *shrinker) tryRandom(n int, candidate func(int) runner.Config, more func() bool) (index int, ok bool) {
 	if sh.costly() || sh.want.Checker == "event limit" {
 		return sh.tryEach(n, candidate, more)
 	}
 	const slack = 20 // events, so that a run of next to none can be replaced too
 	limit := sh.shrunk.Result.Counts.Events*3/2 + slack
-	limited := func(i int) scenarios.Config {
+	limited := func(i int) runner.Config {
 		config := candidate(i)
 		config.EventLimit = min(config.EventLimit, limit)
 		return config
@@ -44,8 +44,8 @@ func (sh *shrinker) tryRandom(n int, candidate func(int) scenarios.Config, more 
 }
 
 // tryRandomSeeds is tryRandom for a configuration with its own seed and the next ones.
-func (sh *shrinker) tryRandomSeeds(config scenarios.Config, n int) bool {
-	reseeded := func(i int) scenarios.Config {
+func (sh *shrinker) tryRandomSeeds(config runner.Config, n int) bool {
+	reseeded := func(i int) runner.Config {
 		other := config
 		other.Seed += uint64(i)
 		return other
@@ -64,9 +64,9 @@ type attempt struct {
 //
 // A worker that is free takes the next candidate, although an earlier one may yet succeed. The outcomes count in the
 // order of the candidates, so the number of workers changes neither the result nor what is left of the budget.
-func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more func() bool) (index int, ok bool) {
+func (sh *shrinker) tryEach(n int, candidate func(int) runner.Config, more func() bool) (index int, ok bool) {
 	var pending []attempt // whose outcomes are still to come, in that order
-	untried := func(yield func(scenarios.Config) bool) {
+	untried := func(yield func(runner.Config) bool) {
 		for i := 0; i < n && more(); i++ {
 			config := candidate(i)
 			a := attempt{i, sh.fingerprint(&config)}
@@ -94,7 +94,7 @@ func (sh *shrinker) tryEach(n int, candidate func(int) scenarios.Config, more fu
 }
 
 // run makes a run in this process, for a step that needs more of it than an outcome has.
-func (sh *shrinker) run(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (sh *shrinker) run(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	if err := cmp.Or(sh.stuck(), ctx.Err()); err != nil && sh.machines { // it might wait for another run
 		return nil, err
 	}
@@ -156,7 +156,7 @@ func (sh *shrinker) succeeded(o *executor.Outcome) bool {
 const keptExcess = 90
 
 // reproduces reports whether a result has the wanted kind of violation.
-func (sh *shrinker) reproduces(r *scenarios.Result) bool {
+func (sh *shrinker) reproduces(r *runner.Result) bool {
 	if r == nil || r.Verdict != checkers.Violated {
 		return false
 	}
@@ -171,7 +171,7 @@ func (sh *shrinker) reproduces(r *scenarios.Result) bool {
 // A fingerprint identifies a configuration by everything that shrinking changes.
 type fingerprint [sha256.Size]byte
 
-func (sh *shrinker) fingerprint(c *scenarios.Config) fingerprint {
+func (sh *shrinker) fingerprint(c *runner.Config) fingerprint {
 	seed := c.Seed
 	if c.Choices.Benign {
 		seed = 0 // not used

@@ -6,10 +6,9 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -38,13 +37,13 @@ func onlyReorders(kind faults.Kind) bool {
 }
 
 // putsOffStart reports whether an entry crashes nodes before they have started, so that they lose nothing.
-func putsOffStart(r *scenarios.Result, e faults.Entry) bool {
-	return faults.KindOf(e.Fault) == "crash" && friend.Of(r).Timed(e).At == 0
+func putsOffStart(r *runner.Result, e faults.Entry) bool {
+	return faults.KindOf(e.Fault) == "crash" && r.Timed(e).At == 0
 }
 
 // causeOf returns the cause of a shrunk failure.
-func (s Shrink) causeOf(ctx context.Context, shrunk *scenarios.Result) cause {
-	told := friend.Of(shrunk).Listed()
+func (s Shrink) causeOf(ctx context.Context, shrunk *runner.Result) cause {
+	told := shrunk.Listed()
 	list := told.Config.Steps
 
 	var families []string
@@ -92,7 +91,7 @@ func isMishap(s steplist.Step) bool { return s.Again || s.Do == steplist.Drop }
 
 // failsWithout reports whether a list still has its symptom without some steps, and without some [steplist.Implicit] kinds
 // of fault.
-func (s Shrink) failsWithout(ctx context.Context, listed *scenarios.Result, deleted func(steplist.Step) bool, kinds []string) bool {
+func (s Shrink) failsWithout(ctx context.Context, listed *runner.Result, deleted func(steplist.Step) bool, kinds []string) bool {
 	config := listed.Config
 	config.Steps = config.Steps.With(slices.DeleteFunc(slices.Clone(config.Steps.Steps), deleted))
 	config.Steps.Without = kinds

@@ -7,8 +7,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -47,10 +47,10 @@ func (w *watcher) Receive(sim.NodeID, sim.Message) {
 
 func TestFailuresAreGroupedByCause(t *testing.T) {
 	for fragile, bugs := range map[bool]int{false: 1, true: 2} {
-		s := scenarios.New("watch", func(w *sim.World) scenarios.Setup {
+		s := runner.New("watch", func(w *sim.World) runner.Setup {
 			w.AddNode("sender", func() sim.Node { return &sender{} })
 			w.AddNode("watcher", func() sim.Node { return &watcher{fragile: fragile} })
-			return scenarios.Setup{Without: []string{"clockjump", "clockstep", "clockoffset", "clockdrift", "clockfreeze"}}
+			return runner.Setup{Without: []string{"clockjump", "clockstep", "clockoffset", "clockdrift", "clockfreeze"}}
 		})
 		report, err := explore.Hunt{Scenario: s, Seeds: 100, KeepGoing: true}.Run(t.Context())
 		if err != nil {
@@ -71,7 +71,7 @@ func TestFailuresAreGroupedByCause(t *testing.T) {
 
 func TestViolationsOfOneMinimalRunAreOneGroup(t *testing.T) {
 	// The damage is always noticed by both checks, and either may be the first.
-	s := scenarios.New("damage", func(w *sim.World) scenarios.Setup {
+	s := runner.New("damage", func(w *sim.World) runner.Setup {
 		w.AddNode("server", func() sim.Node { return idle{} })
 		kinds := []string{"lost", "stale"}
 		w.Go("client", func(p *sim.Process) {
@@ -82,7 +82,7 @@ func TestViolationsOfOneMinimalRunAreOneGroup(t *testing.T) {
 		check := func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.Violated, []checkers.Violation{{Checker: "data", Kind: kinds[0]}, {Checker: "data", Kind: kinds[1]}}
 		}
-		return scenarios.Setup{Faults: "calm", Check: check}
+		return runner.Setup{Faults: "calm", Check: check}
 	})
 	report, err := explore.Hunt{Scenario: s, Seeds: 8, KeepGoing: true}.Run(t.Context())
 	if err != nil {

@@ -5,14 +5,14 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 func TestShrinkSaysThatItsResultDoesNotRepeat(t *testing.T) {
-	holds := scenarios.New("holds", func(*sim.World) scenarios.Setup { return scenarios.Setup{Faults: "calm"} })
-	fails := func() *scenarios.Result { // without a world, as from another process
-		return &scenarios.Result{Verdict: checkers.Violated, Violations: []checkers.Violation{{Checker: "test"}}}
+	holds := runner.New("holds", func(*sim.World) runner.Setup { return runner.Setup{Faults: "calm"} })
+	fails := func() *runner.Result { // without a world, as from another process
+		return &runner.Result{Verdict: checkers.Violated, Violations: []checkers.Violation{{Checker: "test"}}}
 	}
 	given := fails()
 	sh := &shrinker{Shrink: Shrink{Scenario: holds}, ctx: t.Context()}

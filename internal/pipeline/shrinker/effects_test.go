@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -17,8 +17,8 @@ import (
 
 // journal is a world whose server syncs a file for each request. A request from the 15th on that has no answer is a
 // violation, so that neither a smaller workload nor an earlier fault gives a shortcut.
-func journal() *scenarios.Scenario {
-	s := scenarios.New("journal", func(w *sim.World) scenarios.Setup {
+func journal() *runner.Scenario {
+	s := runner.New("journal", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			file, _ := p.Disk().Create("journal")
 			for {
@@ -29,7 +29,7 @@ func journal() *scenarios.Scenario {
 				}
 			}
 		})
-		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 30, Client: func(c *scenarios.Client) {
+		return runner.Setup{Workload: runner.Workload{Clients: 1, Operations: 30, Client: func(c *runner.Client) {
 			c.Each(func(i int) {
 				op := c.Invoke(i)
 				_, err := c.Call(server, i, 20*time.Millisecond) // which no latency reaches without a fault
@@ -42,10 +42,10 @@ func journal() *scenarios.Scenario {
 }
 
 // failingSeed returns the first seed with which a plan gives a violation.
-func failingSeed(t *testing.T, s *scenarios.Scenario, plan faults.Plan) scenarios.Config {
+func failingSeed(t *testing.T, s *runner.Scenario, plan faults.Plan) runner.Config {
 	t.Helper()
 	for seed := range uint64(100) {
-		config := scenarios.Config{Seed: seed, Plan: plan}
+		config := runner.Config{Seed: seed, Plan: plan}
 		if r, err := s.Run(t.Context(), config); err != nil {
 			t.Fatal(err)
 		} else if r.Verdict == checkers.Violated {
@@ -53,7 +53,7 @@ func failingSeed(t *testing.T, s *scenarios.Scenario, plan faults.Plan) scenario
 		}
 	}
 	t.Fatalf("no run fails with %v", plan)
-	return scenarios.Config{}
+	return runner.Config{}
 }
 
 func TestShrinkEndsWithASingleEffectAndItsOperation(t *testing.T) {
@@ -83,7 +83,7 @@ func TestShrinkEndsWithASingleEffectAndItsOperation(t *testing.T) {
 
 // With another seed or at another time nothing fails, so only the choice itself can be kept.
 func TestCountedChoiceFollowsItsEvent(t *testing.T) {
-	s := scenarios.New("follow", func(w *sim.World) scenarios.Setup {
+	s := runner.New("follow", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			file, _ := p.Disk().Create("journal")
 			for {
@@ -93,7 +93,7 @@ func TestCountedChoiceFollowsItsEvent(t *testing.T) {
 				p.Never("the sync of request 20 takes 321µs", m == 20 && p.Elapsed()-began == 321*time.Microsecond)
 			}
 		})
-		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 30, Client: func(c *scenarios.Client) {
+		return runner.Setup{Workload: runner.Workload{Clients: 1, Operations: 30, Client: func(c *runner.Client) {
 			c.Each(func(i int) {
 				c.Invoke(i).OK(nil)
 				_, _ = c.Call(server, i, 5*time.Millisecond)
@@ -101,7 +101,7 @@ func TestCountedChoiceFollowsItsEvent(t *testing.T) {
 		}}}
 	})
 	slow := choice.Override{Key: choice.Key{Domain: "disk latency", Subject: "server journal", Index: 20}, Value: 221_000}
-	got := shrunk(t, shrinker.Shrink{Scenario: s}, scenarios.Config{Plan: faults.Plan{}, Overrides: []choice.Override{slow}})
+	got := shrunk(t, shrinker.Shrink{Scenario: s}, runner.Config{Plan: faults.Plan{}, Overrides: []choice.Override{slow}})
 	if got.After.Operations != 1 {
 		t.Errorf("got %v with %v, want one operation", got.After, got.Result.Config.Overrides)
 	}
@@ -109,7 +109,7 @@ func TestCountedChoiceFollowsItsEvent(t *testing.T) {
 
 // The register answers its 40th request wrongly, of 200.
 func TestShrinkCutsTheHistoryAfterTheViolationInOneRun(t *testing.T) {
-	s := scenarios.New("register", func(w *sim.World) scenarios.Setup {
+	s := runner.New("register", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) {
 			for i := range 200 {
 				p.Sleep(time.Millisecond)
@@ -119,11 +119,11 @@ func TestShrinkCutsTheHistoryAfterTheViolationInOneRun(t *testing.T) {
 				p.Invoke(history.Input{}).OK(history.Output{Found: w.History().Len() == 40 && i < 50})
 			}
 		})
-		return scenarios.Setup{Faults: "calm", Check: scenarios.Linearizable(w, "register")}
+		return runner.Setup{Faults: "calm", Check: runner.Linearizable(w, "register")}
 	})
 	s.Parameters = nil
 	var sizes []int
-	shrunk(t, shrinker.Shrink{Scenario: s, Runs: 10, Smaller: func(r *scenarios.Result) { sizes = append(sizes, r.Operations) }}, scenarios.Config{})
+	shrunk(t, shrinker.Shrink{Scenario: s, Runs: 10, Smaller: func(r *runner.Result) { sizes = append(sizes, r.Operations) }}, runner.Config{})
 	if len(sizes) == 0 || sizes[0] != 41 {
 		t.Errorf("the smaller runs have %v operations, want 41 at once", sizes)
 	}
@@ -134,7 +134,7 @@ func TestInterruptedShrinkReturnsTheSmallestRunSoFar(t *testing.T) {
 	config := violating(t, counters(), "few", 150)[0]
 	for _, steps := range []int{1, 5, 20, 40, 80} {
 		ctx, stop := context.WithCancel(t.Context())
-		weight := func(r *scenarios.Result) int { return 4*len(r.Plan) + r.Operations }
+		weight := func(r *runner.Result) int { return 4*len(r.Plan) + r.Operations }
 		lightest, left := 1<<30, steps
 		s, err := shrinker.Shrink{Scenario: counters(), Workers: 1, Progress: func(s *shrinker.Shrunk) {
 			lightest = min(lightest, weight(s.Result))

@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -111,7 +111,7 @@ func (f *follower) Choose(topic *choice.Topic, index, n uint64) uint64 {
 }
 
 // resolved returns a configuration that has run with a follower as one with overrides, and any other as it is.
-func resolved(config scenarios.Config) scenarios.Config {
+func resolved(config runner.Config) runner.Config {
 	if f, ok := config.Source.(*follower); ok {
 		config.Source, config.Overrides = nil, f.used
 	}
@@ -134,7 +134,7 @@ func (sh *shrinker) removeOperationsBeforeCounts() bool {
 		return false
 	}
 	following := sh.fingerprint(&sh.best)
-	return ddmin(sh, operations, func(remaining []choice.Override) scenarios.Config {
+	return ddmin(sh, operations, func(remaining []choice.Override) runner.Config {
 		keyed := slices.Concat(others, remaining)
 		config := sh.best
 		config.Choices, config.Overrides = sh.calm(), nil
@@ -172,7 +172,7 @@ func (sh *shrinker) countFromLater() (changed bool) {
 		if at == 0 || timesOf(sh.best.Plan[i].Fault) < 2 {
 			continue
 		}
-		var candidates []scenarios.Config
+		var candidates []runner.Config
 		for _, entry := range shortlyBefore(sh.best.Plan[i], at) {
 			config := sh.best
 			config.Plan = slices.Clone(config.Plan)

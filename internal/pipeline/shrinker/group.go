@@ -10,7 +10,7 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -212,7 +212,7 @@ func kindOf(e faults.Entry) faults.Kind {
 }
 
 // FamiliesOf returns the sorted families of the faults of a run.
-func FamiliesOf(r *scenarios.Result) []string {
+func FamiliesOf(r *runner.Result) []string {
 	families := []string{}
 	for _, e := range r.Plan {
 		families = append(families, kindOf(e).Family)

@@ -1,16 +1,17 @@
 package shrinker
 
 import (
-	"slices"
-	"time"
-
 	"seedbed.example/internal/base/envelope"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/choicelog"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
+	"slices"
+	"time"
 )
 
 // A target says which operations of servers a fault with a rate can hit.
@@ -45,7 +46,7 @@ func targetOf(fault faults.Fault) (_ target, ok bool) {
 const delayDomain = "network delay"
 
 // hitsOf repeats the best run, and returns an entry for each operation that an entry with a rate hits in it.
-func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
+func (sh *shrinker) hitsOf(entry faults.Entry) (runner.Config, faults.Plan) {
 	t, ok := targetOf(entry.Fault)
 	if !ok || !sh.best.Choices.Benign {
 		return sh.best, nil
@@ -54,16 +55,16 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (scenarios.Config, faults.Plan) {
 	origin := sh.measurement().origin
 	config, watched := sh.best, *sh.Scenario
 	config.Decisions = new(choicelog.Recorder)
-	watched.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
-		engine := friend.Of(w)
-		if engine.Purpose() != nil { // this world only serves that of the run
+	watched.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
+		world := (*engine.World)(w)
+		if host.Of(world).Purpose() != nil { // this world only serves that of the run
 			return sh.Scenario.Build(w, values, mistake)
 		}
 		// A run with machines may be made several times, and only the last one counts.
 		finder = &hitFinder{
 			entry: entry, origin: origin, target: t, recorder: config.Decisions, passes: make(map[faults.Place]int),
 		}
-		engine.AtPasses(finder.watch)
+		watch.AtOperations(world, finder.watch)
 		return sh.Scenario.Build(w, values, mistake)
 	}
 	executor := sh.executor()
@@ -86,14 +87,14 @@ type hitFinder struct {
 	hits     faults.Plan
 }
 
-func (f *hitFinder) watch(p *friend.Pass) {
+func (f *hitFinder) watch(p *engine.Operation) {
 	t, e := &f.target, &f.entry
 	now := p.Now - f.origin
-	if now < 0 || !slices.Contains(t.operations, p.Operation) || t.node != 0 && int(t.node) != p.Node {
+	if now < 0 || !slices.Contains(t.operations, p.Op) || t.node != 0 && int(t.node) != p.Node {
 		return
 	}
 	in, _ := p.Where()
-	place := faults.Place{Node: sim.NodeID(p.Node), Operation: p.Operation, In: in, Then: faults.KindOf(e.Fault)}
+	place := faults.Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: in, Then: faults.KindOf(e.Fault)}
 	f.passes[place]++
 	place.Times = f.passes[place]
 
@@ -116,7 +117,7 @@ func (f *hitFinder) watch(p *friend.Pass) {
 
 // withPlacedDelays returns a configuration whose choices give the same delays under a [faults.Place] as they did under a
 // fault, if that is a [faults.Delay]. A place delays by a share of one second.
-func withPlacedDelays(config scenarios.Config, fault faults.Fault) scenarios.Config {
+func withPlacedDelays(config runner.Config, fault faults.Fault) runner.Config {
 	f, ok := fault.(faults.Delay)
 	if !ok {
 		return config

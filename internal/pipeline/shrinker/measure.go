@@ -1,15 +1,13 @@
 package shrinker
 
 import (
-	"slices"
-	"time"
-
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
+	"slices"
+	"time"
 )
 
 // A measurement is what the reductions know of the best run beyond its outcome.
@@ -61,7 +59,7 @@ func (sh *shrinker) measurement() *measurement {
 	return sh.measured
 }
 
-func newMeasurement(r *scenarios.Result, recorded *choicelog.Recorder, calm choice.Source) *measurement {
+func newMeasurement(r *runner.Result, recorded *choicelog.Recorder, calm choice.Source) *measurement {
 	sameKey := func(a, b choice.Override) bool { return a.Key == b.Key }
 	m := &measurement{
 		choices:   slices.CompactFunc(recorded.OverridesFor(calm), sameKey),
@@ -69,8 +67,8 @@ func newMeasurement(r *scenarios.Result, recorded *choicelog.Recorder, calm choi
 		size:      sizeOf(r),
 		decisions: recorded.Decisions(),
 		clients:   make(map[string]int),
-		struck:    friend.Of(r).Struck(),
-		origin:    friend.Of(r).Origin(),
+		struck:    r.Struck(),
+		origin:    r.Origin(),
 	}
 	m.size.Choices = len(m.choices)
 	for _, d := range m.decisions {
@@ -78,12 +76,12 @@ func newMeasurement(r *scenarios.Result, recorded *choicelog.Recorder, calm choi
 			m.own[d.Key] = true
 		}
 	}
-	m.plainFaults = len(friend.Of(r).PlainPlan())
+	m.plainFaults = len(r.PlainPlan())
 	for _, id := range r.World.Clients() {
 		m.clients[r.World.Name(id)+runspec.OperationPurpose] = int(id)
 	}
 	violatedAt := explain.ViolatedAt(r)
-	m.faultsEnd = min(violatedAt, friend.Of(r).Span()-1) - m.origin
+	m.faultsEnd = min(violatedAt, r.Span()-1) - m.origin
 	for _, op := range r.World.History().Operations() {
 		if op.Call <= violatedAt {
 			m.invoked++

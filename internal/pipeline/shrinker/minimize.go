@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/internal/base/delta"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -56,10 +56,10 @@ func (sh *shrinker) reductions() []func([]choice.Override) bool {
 
 // ddmin removes as many items as possible. With returns the candidate that has only the
 // remaining items.
-func ddmin[T any](sh *shrinker, items []T, with func(remaining []T) scenarios.Config) (smaller bool) {
+func ddmin[T any](sh *shrinker, items []T, with func(remaining []T) runner.Config) (smaller bool) {
 	const batch = 4 // for each worker. At the end of a batch some of them wait
 	_, smaller = delta.Minimize(items, batch*sh.pool.Workers(), sh.running, func(candidates [][]T) (int, bool) {
-		return sh.tryEach(len(candidates), func(i int) scenarios.Config { return with(candidates[i]) }, sh.running)
+		return sh.tryEach(len(candidates), func(i int) runner.Config { return with(candidates[i]) }, sh.running)
 	})
 	return smaller
 }
@@ -75,7 +75,7 @@ func (sh *shrinker) cutPlan(after time.Duration) {
 
 // removeFaults removes entries of the plan.
 func (sh *shrinker) removeFaults([]choice.Override) bool {
-	return ddmin(sh, sh.best.Plan, func(remaining []faults.Entry) scenarios.Config {
+	return ddmin(sh, sh.best.Plan, func(remaining []faults.Entry) runner.Config {
 		config := sh.best
 		config.Plan = append(faults.Plan{}, remaining...) // never nil: that would draw a plan
 		return config
@@ -119,7 +119,7 @@ func (sh *shrinker) makeBenign(choices []choice.Override, group func(choice.Over
 		}
 		members[g] = append(members[g], o)
 	}
-	return ddmin(sh, groups, func(remaining []choice.Key) scenarios.Config {
+	return ddmin(sh, groups, func(remaining []choice.Key) runner.Config {
 		config := sh.best
 		config.Choices, config.Overrides = sh.calm(), slices.Clone(members[choice.Key{}])
 		for _, g := range remaining {
@@ -130,8 +130,8 @@ func (sh *shrinker) makeBenign(choices []choice.Override, group func(choice.Over
 }
 
 // sizes returns the parameters that are sizes, that the run uses, and that its Setup leaves open.
-func (sh *shrinker) sizes() []scenarios.Parameter {
-	return slices.DeleteFunc(slices.Clone(sh.Scenario.Parameters), func(p scenarios.Parameter) bool {
+func (sh *shrinker) sizes() []runner.Parameter {
+	return slices.DeleteFunc(slices.Clone(sh.Scenario.Parameters), func(p runner.Parameter) bool {
 		return !p.Size || sh.shrunk.Result.Values[p.ID] == "" || sh.isStated(p.ID)
 	})
 }
@@ -145,7 +145,7 @@ func (sh *shrinker) lowerParameters([]choice.Override) (smaller bool) {
 			if low >= current {
 				break
 			}
-			if _, ok := sh.try([]scenarios.Config{sh.withSize(p.ID, low)}); ok {
+			if _, ok := sh.try([]runner.Config{sh.withSize(p.ID, low)}); ok {
 				smaller = true
 			} else {
 				low = (low + current + 1) / 2
@@ -156,7 +156,7 @@ func (sh *shrinker) lowerParameters([]choice.Override) (smaller bool) {
 }
 
 // withSize returns the best run with another value of a size parameter.
-func (sh *shrinker) withSize(id string, n int) scenarios.Config {
+func (sh *shrinker) withSize(id string, n int) runner.Config {
 	config := runspec.WithParameter(sh.best, id, strconv.Itoa(n))
 	if id == "nodes" {
 		config.Plan = config.Plan.ForNodes(n + sh.Scenario.ExtraServers)
@@ -167,7 +167,7 @@ func (sh *shrinker) withSize(id string, n int) scenarios.Config {
 // simplifyFaults replaces entries of the plan by simpler ones.
 func (sh *shrinker) simplifyFaults([]choice.Override) (smaller bool) {
 	for i := 0; i < len(sh.best.Plan) && sh.running(); {
-		var candidates []scenarios.Config
+		var candidates []runner.Config
 		for _, simpler := range sh.best.Plan[i].Simpler() {
 			config := sh.best
 			config.Plan = slices.Clone(config.Plan)
@@ -195,7 +195,7 @@ func (sh *shrinker) lowerChoices(choices []choice.Override) (smaller bool) {
 	if !sh.best.Choices.Benign {
 		config := sh.best
 		config.Choices, config.Overrides = sh.calm(), choices
-		_, smaller = sh.try([]scenarios.Config{config})
+		_, smaller = sh.try([]runner.Config{config})
 	}
 	if sh.programs || sh.database { // it would double their time, and removes no fault or operation
 		return smaller
@@ -206,7 +206,7 @@ func (sh *shrinker) lowerChoices(choices []choice.Override) (smaller bool) {
 			i++
 			continue
 		}
-		var candidates []scenarios.Config
+		var candidates []runner.Config
 		value := sh.best.Overrides[i].Value
 		for _, lower := range slices.Compact([]uint64{1, value / 16, value / 2}) {
 			if lower == 0 || lower >= value {

@@ -7,14 +7,14 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 func TestShrinkAnnouncesTheFailureAndShowsProgress(t *testing.T) {
 	var lines []string
 	s := shrinker.Shrink{
 		Scenario: counters(),
-		Announce: func(r *scenarios.Result) { lines = append(lines, r.Violations[0].Kind) },
+		Announce: func(r *runner.Result) { lines = append(lines, r.Violations[0].Kind) },
 		Display:  progress.New(progress.Log(func(line string) { lines = append(lines, line) }), 0),
 	}
 	_, err := s.Run(t.Context(), violating(t, counters(), "few", 150)[0])

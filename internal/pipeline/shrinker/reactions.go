@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/runspec"
+	"seedbed.example/internal/watch"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -84,7 +84,7 @@ func (sh *shrinker) endReactionsEarlier() {
 func (sh *shrinker) removeStrikes() {
 	strikes := func(choices []choice.Override) bool {
 		return sh.makeBenign(choices, func(o choice.Override) choice.Key {
-			if o.Domain != friend.StrikeDomain {
+			if o.Domain != watch.StrikeDomain {
 				return choice.Key{}
 			}
 			return o.Key
@@ -118,7 +118,7 @@ func (sh *shrinker) makePlain() bool {
 		return false
 	}
 	config := sh.best
-	config.Plan = friend.Of(reacting).PlainPlan()
+	config.Plan = reacting.PlainPlan()
 	plain, err := sh.run(sh.ctx, config)
 	if err != nil || !sh.reproduces(plain) {
 		return false

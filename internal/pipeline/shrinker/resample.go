@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -41,7 +41,7 @@ const (
 type sampler struct {
 	samples uint64 // number of runs to draw
 	maxSize int    // limit of each size parameter
-	faults  func(config scenarios.Config, draw *choice.Stream) scenarios.Config
+	faults  func(config runner.Config, draw *choice.Stream) runner.Config
 }
 
 // resampleLongPlan replaces the best run by a random small one if it still has
@@ -98,7 +98,7 @@ func (sh *shrinker) shorterThan(other state) bool {
 // the first that reproduces the violation, or 0 if none does.
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 	n := int(min(s.samples, sh.maxSamples())) - int(from)
-	sample := func(i int) scenarios.Config { return sh.sample(s, from+uint64(i)) }
+	sample := func(i int) runner.Config { return sh.sample(s, from+uint64(i)) }
 	runs, events, tiny := sh.shrunk.Runs+patienceInSamples, sh.events+patienceInEvents, sh.shrunk.After.tiny()
 	more := func() bool { return sh.running() && (!tiny || sh.shrunk.Runs < runs || sh.events < events) }
 	if i, ok := sh.tryRandom(max(n, 0), sample, more); ok {
@@ -128,7 +128,7 @@ func (sh *shrinker) remainingFaults() sampler {
 	}
 	return sampler{
 		samples: samples, maxSize: min(max(sh.shrunk.After.Operations, 1), fewOperations),
-		faults: func(config scenarios.Config, draw *choice.Stream) scenarios.Config {
+		faults: func(config runner.Config, draw *choice.Stream) runner.Config {
 			config.Plan = drawFaults(config.Plan, len(config.Plan), draw)
 			return config
 		},
@@ -141,7 +141,7 @@ func (sh *shrinker) remainingFaults() sampler {
 func (sh *shrinker) originalFaults() sampler {
 	return sampler{
 		samples: samplesOfOriginal, maxSize: fewOperations,
-		faults: func(config scenarios.Config, draw *choice.Stream) scenarios.Config {
+		faults: func(config runner.Config, draw *choice.Stream) runner.Config {
 			if sh.servers != "" {
 				config = runspec.WithParameter(config, "nodes", sh.servers)
 			}
@@ -152,7 +152,7 @@ func (sh *shrinker) originalFaults() sampler {
 }
 
 // sample draws the n-th random run.
-func (sh *shrinker) sample(s sampler, n uint64) scenarios.Config {
+func (sh *shrinker) sample(s sampler, n uint64) runner.Config {
 	config := sh.best
 	config.Choices, config.Overrides, config.Seed = choice.Mode{}, nil, config.Seed+n
 	draw := choice.NewStream(choice.Seed(config.Seed), "shrink", "small world")

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
@@ -12,9 +12,9 @@ import (
 func TestInterruptedShrinkDrawsNoSamples(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	drawn := 0
-	s := sampler{samples: 10, faults: func(c scenarios.Config, _ *choice.Stream) scenarios.Config { drawn++; return c }}
-	sh := &shrinker{Shrink: Shrink{Scenario: &scenarios.Scenario{}, Runs: 100}, ctx: ctx}
-	sh.shrunk.Result = &scenarios.Result{}
+	s := sampler{samples: 10, faults: func(c runner.Config, _ *choice.Stream) runner.Config { drawn++; return c }}
+	sh := &shrinker{Shrink: Shrink{Scenario: &runner.Scenario{}, Runs: 100}, ctx: ctx}
+	sh.shrunk.Result = &runner.Result{}
 	cancel()
 	if next := sh.trySamples(s, 0); next != 0 || drawn > 0 {
 		t.Errorf("%d samples were drawn", drawn)

@@ -3,7 +3,7 @@ package shrinker
 import (
 	"math"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -102,8 +102,8 @@ func (sh *shrinker) reseedFaults() {
 
 // tryAnySeed tries a configuration with the seeds at the distances from to to-1
 // from its own.
-func (sh *shrinker) tryAnySeed(config scenarios.Config, from, to uint64) bool {
-	var candidates []scenarios.Config
+func (sh *shrinker) tryAnySeed(config runner.Config, from, to uint64) bool {
+	var candidates []runner.Config
 	for i := from; i < to; i++ {
 		other := config
 		other.Seed += i
@@ -120,7 +120,7 @@ func (sh *shrinker) replaceZeros() {
 		return
 	}
 	from := sh.best
-	withNumbers := func(i int) scenarios.Config {
+	withNumbers := func(i int) runner.Config {
 		config := from
 		config.Choices = choice.Calm(from.Seed + uint64(i)).Mode()
 		return config

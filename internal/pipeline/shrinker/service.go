@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -15,7 +15,7 @@ import (
 // clients wait, and get no review.
 
 // shrinkService shrinks the run of a service, and returns the result when a run without haste has confirmed it.
-func (sh *shrinker) shrinkService(given *scenarios.Result) Shrunk {
+func (sh *shrinker) shrinkService(given *runner.Result) Shrunk {
 	first := sh.state
 	sh.shrinkPlan(given, sh.reduceService)
 	smallest := sh.confirmed(given)
@@ -86,7 +86,7 @@ func (sh *shrinker) shortenOutages() {
 				variants = append(variants, faults.Entry{At: e.At, For: length, Fault: e.Fault})
 			}
 		}
-		var candidates []scenarios.Config
+		var candidates []runner.Config
 		for _, variant := range variants {
 			config := sh.best
 			config.Plan = slices.Clone(config.Plan)
@@ -109,7 +109,7 @@ func (sh *shrinker) removeSeededOperations(runs int) {
 
 	from := sh.best
 	all := sh.measurement().operations()
-	ddmin(sh, all, func(remaining []choice.Override) scenarios.Config {
+	ddmin(sh, all, func(remaining []choice.Override) runner.Config {
 		config := from
 		config.Overrides = slices.Clone(from.Overrides)
 		for _, o := range all {

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -22,7 +22,7 @@ import (
 // the operations of clients and all other choices of the run. Since choices are
 // keyed, removing one leaves the rest of the run in place.
 type Shrink struct {
-	Scenario   *scenarios.Scenario
+	Scenario   *runner.Scenario
 	Workers    int            // concurrent runs; 0 means one per core. It matters only if the shrink ends early
 	Runs       int            // max number of runs; 0 means a default for runs of this cost and length
 	Haste      int            // divides that default, for one of many failures
@@ -50,7 +50,7 @@ type Shrink struct {
 	CountChoices bool
 
 	// Announce, if not nil, is called with the failing run before it is shrunk, which may take long.
-	Announce func(*scenarios.Result)
+	Announce func(*runner.Result)
 
 	// Display, if not nil, shows how far the shrink has come, also while it finds nothing smaller.
 	Display *progress.Display
@@ -60,7 +60,7 @@ type Shrink struct {
 
 	// Smaller, if not nil, is called with each run that has fewer faults and operations than all before it, and is fit
 	// to be saved. It may lack the world too.
-	Smaller func(*scenarios.Result)
+	Smaller func(*runner.Result)
 }
 
 // ErrNothing means that the run to shrink does not fail.
@@ -68,11 +68,11 @@ var ErrNothing = errors.New("there is nothing to shrink")
 
 // A Shrunk is the result of a shrink.
 type Shrunk struct {
-	Result  *scenarios.Result // smallest run found that violates the property
-	Minimal bool              // no single fault, operation or choice can be removed; those that a client makes in a loop of its own never can
-	Runs    int               // number of runs made
-	Late    bool              // the deadline of its context came before it was done
-	Spent   bool              // its budget was used up before that
+	Result  *runner.Result // smallest run found that violates the property
+	Minimal bool           // no single fault, operation or choice can be removed; those that a client makes in a loop of its own never can
+	Runs    int            // number of runs made
+	Late    bool           // the deadline of its context came before it was done
+	Spent   bool           // its budget was used up before that
 	Before  Size
 	After   Size
 
@@ -94,7 +94,7 @@ const (
 // Run shrinks the run with the given configuration. It returns an error if that
 // run is not possible or does not fail. When ctx ends, Run returns the smallest
 // run found so far. If it has ended already, that is the given run.
-func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, error) {
+func (s Shrink) Run(ctx context.Context, config runner.Config) (*Shrunk, error) {
 	result, err := executor.Repeat(ctx, s.Scenario, config)
 	if err != nil {
 		return nil, err
@@ -104,7 +104,7 @@ func (s Shrink) Run(ctx context.Context, config scenarios.Config) (*Shrunk, erro
 }
 
 // From is like [Shrink.Run] for a run that has just been made. It does not repeat that run, which is the costliest of all.
-func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, error) {
+func (s Shrink) From(ctx context.Context, given *runner.Result) (*Shrunk, error) {
 	if given.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, given.Verdict)
 	}
@@ -138,15 +138,15 @@ func (s Shrink) From(ctx context.Context, given *scenarios.Result) (*Shrunk, err
 }
 
 // shrinkPlan gives a run a plan of plain faults, and calls reduce. The best run is then the smallest that is fit to be saved.
-func (sh *shrinker) shrinkPlan(from *scenarios.Result, reduce func()) {
+func (sh *shrinker) shrinkPlan(from *runner.Result, reduce func()) {
 	sh.pool = sh.executor().StartTrials(sh.ctx, from)
 	if sh.CountChoices && sh.shrunk.Before.Choices == 0 {
 		_, sh.shrunk.Before = sh.measure()
 	}
 	sh.replaceZeros()
-	sh.cutPlan(explain.ViolatedAt(from) - friend.Of(from).Origin())
+	sh.cutPlan(explain.ViolatedAt(from) - from.Origin())
 	if reacts(from.Plan) {
-		sh.shrunk.Before.Faults = len(friend.Of(from).PlainPlan())
+		sh.shrunk.Before.Faults = len(from.PlainPlan())
 		sh.replaceReactions()
 	}
 	reduce()
@@ -173,7 +173,7 @@ func (sh *shrinker) executor() executor.Executor {
 }
 
 // newShrinker returns a shrinker whose best run is the given one.
-func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrinker {
+func (s Shrink) newShrinker(ctx context.Context, given *runner.Result) *shrinker {
 	want := given.Violations[0]
 	start := given.Config
 	start.Plan = append(faults.Plan{}, given.Plan...) // never nil: that would draw a plan
@@ -181,11 +181,11 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 	if want.Checker != "event limit" {
 		start.EventLimit = 4*given.Counts.Events + 100_000 // smaller runs are not longer
 	}
-	details := friend.Of(given)
+	details := given
 	sh := &shrinker{
 		Shrink: s, ctx: ctx, stated: details.Stated(), clients: clientNames(given),
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
-		machines: given.World.HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
+		machines: host.Of(given.World).HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
 		unfair:  !details.Allowance().Expects(given.Plan),
 		service: details.IsService(), hasty: details.IsService(), skipsWaits: details.IsReadyMade(),
 		failed: make(map[fingerprint]bool),
@@ -198,7 +198,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *scenarios.Result) *shrin
 
 // confirmed returns the smallest run, if it fails in this process with programs that have not run before. Otherwise
 // it returns the given run.
-func (sh *shrinker) confirmed(given *scenarios.Result) Shrunk {
+func (sh *shrinker) confirmed(given *runner.Result) Shrunk {
 	smallest := sh.shrunk
 	if smallest.Result != given && sh.stuck() == nil {
 		smallest.Result, _ = sh.executor().Confirm(context.WithoutCancel(sh.ctx), smallest.Result)
@@ -218,16 +218,16 @@ type shrinker struct {
 	ctx     context.Context
 	budget  budget
 	want    checkers.Violation // every smaller run must have the same kind of violation
-	start   scenarios.Config   // the run to shrink
+	start   runner.Config      // the run to shrink
 	servers string             // its parameter "nodes"
 	kinds   map[string]int     // how often each kind of fault occurs in it
 	stated  []string           // the parameters that must keep their values: see stated.go
 	clients []string           // the names of its clients
 	failed  map[fingerprint]bool
 	pool    *executor.Pool
-	events  uint64             // of all candidates so far
-	bounds  []time.Duration    // see withShorterBound; the shortest is the last
-	trail   []scenarios.Config // the best runs since the bound was shortened
+	events  uint64          // of all candidates so far
+	bounds  []time.Duration // see withShorterBound; the shortest is the last
+	trail   []runner.Config // the best runs since the bound was shortened
 
 	passingEvents uint64 // of the first candidate that has held, or 0
 
@@ -239,11 +239,11 @@ type shrinker struct {
 	machines, programs, database bool // the runs have them, and so even small ones are not cheap
 	longStall                    bool // see [isLongStall]
 
-	service    bool               // see shrinkService
-	hasty      bool               // see [executor.Executor.Hasty]
-	skipsWaits bool               // hasty candidates don't wait for the whole bound
-	hastyTrail []scenarios.Config // the smallest runs so far that were made in haste, the latest last
-	late       bool               // see [Shrunk.Late]
+	service    bool            // see shrinkService
+	hasty      bool            // see [executor.Executor.Hasty]
+	skipsWaits bool            // hasty candidates don't wait for the whole bound
+	hastyTrail []runner.Config // the smallest runs so far that were made in haste, the latest last
+	late       bool            // see [Shrunk.Late]
 
 	unfair bool // the run to shrink is, as one with a plan of the user may be: see [executor.Outcome.Unfair]
 
@@ -317,7 +317,7 @@ func (sh *shrinker) isolateEffects() {
 
 // A state is the run that the search goes on from.
 type state struct {
-	best     scenarios.Config
+	best     runner.Config
 	shrunk   Shrunk
 	measured *measurement // nil until the best run has been measured
 }

@@ -3,41 +3,39 @@ package shrinker_test
 import (
 	"context"
 	"fmt"
+	"github.com/google/go-cmp/cmp"
 	"regexp"
+	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
+	"seedbed.example/internal/search/explore"
+	"seedbed.example/network"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"seedbed.example/sim/history"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/google/go-cmp/cmp"
-
-	"seedbed.example/checkers"
-	"seedbed.example/internal/choicelog"
-	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/search/explore"
-	"seedbed.example/network"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
-	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
-	"seedbed.example/sim/history"
 )
 
 // counters is a scenario whose clients write random values. It violates the
 // property "few" if 7 has been written twice while nodes 1 and 2 are down, and the
 // property "none" if 9 has been written three times.
-func counters() *scenarios.Scenario {
-	return &scenarios.Scenario{
+func counters() *runner.Scenario {
+	return &runner.Scenario{
 		ID: "counters",
-		Parameters: []scenarios.Parameter{
-			scenarios.Nodes(4, 2, 9), scenarios.Faults("crash"), scenarios.Size("clients", "", 3, 1, 9), scenarios.Size("operations", "", 40, 1, 100),
+		Parameters: []runner.Parameter{
+			runner.Nodes(4, 2, 9), runner.Faults("crash"), runner.Size("clients", "", 3, 1, 9), runner.Size("operations", "", 40, 1, 100),
 		},
-		Build: func(w *sim.World, values scenarios.Values, _ string) scenarios.Setup {
-			setup := scenarios.Setup{Span: 2 * time.Second}
+		Build: func(w *sim.World, values runner.Values, _ string) runner.Setup {
+			setup := runner.Setup{Span: 2 * time.Second}
 			for i := range values.Int("nodes") {
 				w.AddNode(fmt.Sprintf("node %d", i+1), func() sim.Node { return idle{} })
 			}
@@ -73,16 +71,16 @@ func (idle) Start(sim.Env)                   {}
 func (idle) Receive(sim.NodeID, sim.Message) {}
 
 // violating returns the runs among the first seeds that violate the property.
-func violating(t *testing.T, s *scenarios.Scenario, kind string, seeds uint64) []scenarios.Config {
+func violating(t *testing.T, s *runner.Scenario, kind string, seeds uint64) []runner.Config {
 	t.Helper()
-	var all []scenarios.Config
+	var all []runner.Config
 	for seed := range seeds {
-		result, err := s.Run(t.Context(), scenarios.Config{Seed: seed})
+		result, err := s.Run(t.Context(), runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if len(result.Violations) > 0 && result.Violations[0].Kind == kind {
-			all = append(all, scenarios.Config{Seed: seed})
+			all = append(all, runner.Config{Seed: seed})
 		}
 	}
 	if len(all) < 3 {
@@ -94,7 +92,7 @@ func violating(t *testing.T, s *scenarios.Scenario, kind string, seeds uint64) [
 	return all
 }
 
-func shrunk(t *testing.T, shrink shrinker.Shrink, config scenarios.Config) *shrinker.Shrunk {
+func shrunk(t *testing.T, shrink shrinker.Shrink, config runner.Config) *shrinker.Shrunk {
 	t.Helper()
 	s, err := shrink.Run(t.Context(), config)
 	if err != nil {
@@ -105,7 +103,7 @@ func shrunk(t *testing.T, shrink shrinker.Shrink, config scenarios.Config) *shri
 
 // Smaller runs with a known failure don't show the new one.
 func TestShrinkIgnoresOtherFailures(t *testing.T) {
-	coins := scenarios.New("coins", func(w *sim.World) scenarios.Setup {
+	coins := runner.New("coins", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) {
 			heads, draw := uint64(0), p.Rand("coin").Shrinkable()
 			for range 20 {
@@ -113,10 +111,10 @@ func TestShrinkIgnoresOtherFailures(t *testing.T) {
 			}
 			w.Violate("heads", "", "%d", heads)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	for pattern, want := range map[string]string{"^$": "0", ": [0-4]$": "5"} {
-		s := shrunk(t, shrinker.Shrink{Scenario: coins, Ignore: regexp.MustCompile(pattern)}, scenarios.Config{Seed: 1})
+		s := shrunk(t, shrinker.Shrink{Scenario: coins, Ignore: regexp.MustCompile(pattern)}, runner.Config{Seed: 1})
 		if got := s.Result.Violations[0].Message; !strings.HasSuffix(got, want) {
 			t.Errorf("without %q: shrunk to %q, want %q", pattern, got, want)
 		}
@@ -150,17 +148,17 @@ func TestShrinkKeepsTheViolatedProperty(t *testing.T) {
 // The crash can go only when the first choice has gone, and that only when the second has been lowered. Each pass
 // tries these in the opposite order.
 func TestShrinkRepeatsItsPasses(t *testing.T) {
-	chain := scenarios.New("chain", func(w *sim.World) scenarios.Setup {
+	chain := runner.New("chain", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return idle{} })
 		w.Go("client", func(p *sim.Process) {
 			first, second := p.Rand("first").Shrinkable().N(1<<40), p.Rand("second").Shrinkable().N(1<<40)
 			p.Sleep(time.Second)
 			p.Never("chain", first > 0 && second > 0 && !w.Up(server) || first == 0 && second == 1)
 		})
-		return scenarios.Setup{Span: 2 * time.Second}
+		return runner.Setup{Span: 2 * time.Second}
 	})
 	plan := faults.Plan{{At: time.Millisecond, For: 2 * time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
-	s := shrunk(t, shrinker.Shrink{Scenario: chain}, scenarios.Config{Seed: 1, Plan: plan})
+	s := shrunk(t, shrinker.Shrink{Scenario: chain}, runner.Config{Seed: 1, Plan: plan})
 	if !s.Minimal || s.After.Faults != 0 || s.After.Choices != 1 {
 		t.Errorf("%v, minimal: %v; want only one choice", s.After, s.Minimal)
 	}
@@ -169,9 +167,9 @@ func TestShrinkRepeatsItsPasses(t *testing.T) {
 // Clients that send with Each need no code of their own for this: each operation can be left
 // out, and the others keep their random values.
 func TestShrinkLeavesOutOperationsOfEach(t *testing.T) {
-	lottery := scenarios.New("lottery", func(w *sim.World) scenarios.Setup {
+	lottery := runner.New("lottery", func(w *sim.World) runner.Setup {
 		wins := 0
-		return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
+		return runner.Setup{Faults: "calm", Workload: runner.Workload{Client: func(c *runner.Client) {
 			c.Each(func(i int) {
 				ticket := c.Rand("ticket").N(10)
 				c.Invoke(ticket).OK(nil)
@@ -192,15 +190,15 @@ func TestShrinkLeavesOutOperationsOfEach(t *testing.T) {
 
 // Only operations of Each can be left out. A client with a loop of its own makes them all, and the size says so.
 func TestShrinkKeepsOperationsOfOwnLoops(t *testing.T) {
-	loop := scenarios.New("loop", func(w *sim.World) scenarios.Setup {
-		return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
+	loop := runner.New("loop", func(w *sim.World) runner.Setup {
+		return runner.Setup{Faults: "calm", Workload: runner.Workload{Client: func(c *runner.Client) {
 			for i := range 20 {
 				c.Invoke(i).OK(nil)
 			}
 			c.Never("done", true)
 		}}}
 	})
-	if s := shrunk(t, shrinker.Shrink{Scenario: loop}, scenarios.Config{}); s.After.Operations != 20 || s.Before.Operations%20 != 0 {
+	if s := shrunk(t, shrinker.Shrink{Scenario: loop}, runner.Config{}); s.After.Operations != 20 || s.Before.Operations%20 != 0 {
 		t.Errorf("from %v to %v: want 20 operations", s.Before, s.After)
 	}
 }
@@ -208,7 +206,7 @@ func TestShrinkKeepsOperationsOfOwnLoops(t *testing.T) {
 // Choices about messages are counted from the first message of a client. Those that matter
 // belong to a late operation, and stay with it when the earlier ones are left out.
 func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
-	late := scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+	late := runner.New("slow", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			for {
 				from, m, err := p.Receive(sim.MaxTime)
@@ -218,7 +216,7 @@ func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
 				p.Send(from, m)
 			}
 		})
-		return scenarios.Setup{Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
+		return runner.Setup{Workload: runner.Workload{Client: func(c *runner.Client) {
 			c.Each(func(i int) {
 				asked := c.Elapsed()
 				op := c.Invoke(i)
@@ -230,7 +228,7 @@ func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
 	})
 	plan := faults.Plan{{Fault: faults.Latency{Model: network.Uniform(0, 100*time.Millisecond)}}}
 	for seed := range slow.Or[uint64](2, 5) {
-		s := shrunk(t, shrinker.Shrink{Scenario: late}, scenarios.Config{Seed: seed, Plan: plan})
+		s := shrunk(t, shrinker.Shrink{Scenario: late}, runner.Config{Seed: seed, Plan: plan})
 		if !s.Minimal || s.After.Operations != 1 {
 			t.Errorf("seed %d: %v, minimal: %v, with %v\n%v", seed, s.After, s.Minimal, s.Result.Values, s.Result.Config.Overrides)
 		}
@@ -248,10 +246,10 @@ func quickMistakes() []string {
 }
 
 // firstFailure hunts for a run that shows the mistake.
-func firstFailure(t *testing.T, mistake string, from uint64) scenarios.Config {
+func firstFailure(t *testing.T, mistake string, from uint64) runner.Config {
 	t.Helper()
-	config := scenarios.Config{Mistake: mistake}
-	report, err := explore.Hunt{Scenario: builtin.Raft(), Config: config, From: from, Seeds: 10_000}.Run(t.Context())
+	config := runner.Config{Mistake: mistake}
+	report, err := explore.Hunt{Scenario: bundled.Raft(), Config: config, From: from, Seeds: 10_000}.Run(t.Context())
 	if err != nil || len(report.Failures) == 0 {
 		t.Fatalf("%s was not found: %v", mistake, err)
 	}
@@ -265,7 +263,7 @@ func TestShrunkRunIsOneMinimal(t *testing.T) {
 	for _, mistake := range quickMistakes() {
 		t.Run(mistake, func(t *testing.T) {
 			t.Parallel()
-			s := shrunk(t, shrinker.Shrink{Scenario: builtin.Raft()}, firstFailure(t, mistake, 0))
+			s := shrunk(t, shrinker.Shrink{Scenario: bundled.Raft()}, firstFailure(t, mistake, 0))
 			if !s.Minimal || s.After.Faults > 3 || s.After.Operations > 12 {
 				t.Errorf("%v, minimal: %v", s.After, s.Minimal)
 			}
@@ -284,9 +282,9 @@ func TestShrunkRunIsOneMinimal(t *testing.T) {
 	}
 }
 
-func mustNotReproduce(t *testing.T, config scenarios.Config, v checkers.Violation, change string) {
+func mustNotReproduce(t *testing.T, config runner.Config, v checkers.Violation, change string) {
 	t.Helper()
-	result, err := builtin.Raft().Run(t.Context(), config)
+	result, err := bundled.Raft().Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -301,14 +299,14 @@ var sharedShrunk *shrinker.Shrunk
 func shrunkByOneWorker(t *testing.T) *shrinker.Shrunk {
 	if sharedShrunk == nil {
 		config := firstFailure(t, "raft.quorumOffByOne", 100)
-		sharedShrunk = shrunk(t, shrinker.Shrink{Scenario: builtin.Raft(), Workers: 1}, config)
+		sharedShrunk = shrunk(t, shrinker.Shrink{Scenario: bundled.Raft(), Workers: 1}, config)
 	}
 	return sharedShrunk
 }
 
 func TestShrinkDoesNotDependOnWorkers(t *testing.T) {
 	config := firstFailure(t, "raft.quorumOffByOne", 100)
-	one, three := shrunkByOneWorker(t), shrunk(t, shrinker.Shrink{Scenario: builtin.Raft(), Workers: 3}, config)
+	one, three := shrunkByOneWorker(t), shrunk(t, shrinker.Shrink{Scenario: bundled.Raft(), Workers: 3}, config)
 	if diff := cmp.Diff(store.NewRepro(one.Result), store.NewRepro(three.Result)); diff != "" {
 		t.Errorf("(-one worker +three):\n%s", diff)
 	}
@@ -317,35 +315,35 @@ func TestShrinkDoesNotDependOnWorkers(t *testing.T) {
 func TestStoppedShrinkReturnsItsBestRun(t *testing.T) {
 	config := firstFailure(t, "raft.quorumOffByOne", 100)
 	ctx, cancel := context.WithCancel(t.Context())
-	stopped := shrinker.Shrink{Scenario: builtin.Raft(), Progress: func(*shrinker.Shrunk) { cancel() }}
+	stopped := shrinker.Shrink{Scenario: bundled.Raft(), Progress: func(*shrinker.Shrunk) { cancel() }}
 	s, err := stopped.Run(ctx, config)
 	if err != nil || s.Minimal || s.After.Faults >= s.Before.Faults || s.Result.Verdict != checkers.Violated {
 		t.Errorf("canceled after the first smaller run: %v, %+v", err, s)
 	}
-	s = shrunk(t, shrinker.Shrink{Scenario: builtin.Raft(), Runs: 10}, config)
+	s = shrunk(t, shrinker.Shrink{Scenario: bundled.Raft(), Runs: 10}, config)
 	if s.Minimal || s.Runs > 16 {
 		t.Errorf("limited to 10 runs: minimal: %v, after %d runs", s.Minimal, s.Runs)
 	}
 }
 
 func TestShrinkOfPassingRunReturnsError(t *testing.T) {
-	if _, err := (shrinker.Shrink{Scenario: builtin.Raft()}).Run(t.Context(), scenarios.Config{Seed: 1}); err == nil {
+	if _, err := (shrinker.Shrink{Scenario: bundled.Raft()}).Run(t.Context(), runner.Config{Seed: 1}); err == nil {
 		t.Error("a passing run was shrunk")
 	}
-	if _, err := (shrinker.Shrink{Scenario: builtin.Raft()}).Run(t.Context(), scenarios.Config{Mistake: "raft.no"}); err == nil {
+	if _, err := (shrinker.Shrink{Scenario: bundled.Raft()}).Run(t.Context(), runner.Config{Mistake: "raft.no"}); err == nil {
 		t.Error("an unknown mistake was accepted")
 	}
 }
 
 func TestShrunkRunDoesNotDependOnItsSeed(t *testing.T) {
 	config := shrunkByOneWorker(t).Result.Config
-	want, err := builtin.Raft().Run(t.Context(), config)
+	want, err := bundled.Raft().Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
 	config.Seed += 12345
 	config.Decisions = new(choicelog.Recorder)
-	got, err := builtin.Raft().Run(t.Context(), config)
+	got, err := bundled.Raft().Run(t.Context(), config)
 	if err != nil || got.Hash != want.Hash {
 		t.Errorf("another seed changes the run: %v, %v", got, err)
 	}
@@ -358,23 +356,23 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 	var spinning atomic.Bool
 	spinning.Store(true)
 	defer spinning.Store(false)
-	spinner := &scenarios.Scenario{
+	spinner := &runner.Scenario{
 		ID: "spinner",
-		Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 			w.Go("client", func(p *sim.Process) {
 				rolled := p.Rand("dice").Shrinkable().N(6)
 				for rolled == 0 && spinning.Load() { //seedbed:allow the test ends the loop
 				}
 				p.Never("a roll above 0", rolled > 0)
 			})
-			return scenarios.Setup{Span: time.Second}
+			return runner.Setup{Span: time.Second}
 		},
 	}
 	seed := uint64(0)
 	for choice.NewStream(choice.Seed(seed), "rand", "client dice").N(6) < 2 {
 		seed++
 	}
-	s := shrunk(t, shrinker.Shrink{Scenario: spinner, StuckAfter: 300 * time.Millisecond}, scenarios.Config{Seed: seed})
+	s := shrunk(t, shrinker.Shrink{Scenario: spinner, StuckAfter: 300 * time.Millisecond}, runner.Config{Seed: seed})
 	if o := s.Result.Config.Overrides; !s.Minimal || len(o) != 1 || o[0].Value != 1 {
 		t.Errorf("minimal: %v, %v", s.Minimal, o)
 	}
@@ -382,14 +380,14 @@ func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
 
 // brittle is a scenario that fails when node 1 crashes in the first 300 ms, or
 // crashes for the second time.
-func brittle() *scenarios.Scenario {
-	return &scenarios.Scenario{
+func brittle() *runner.Scenario {
+	return &runner.Scenario{
 		ID: "brittle",
-		Parameters: []scenarios.Parameter{
-			scenarios.Nodes(2, 2, 9), scenarios.Faults("crash"), scenarios.Duration("span", "", 5*time.Second, time.Millisecond, time.Hour),
+		Parameters: []runner.Parameter{
+			runner.Nodes(2, 2, 9), runner.Faults("crash"), runner.Duration("span", "", 5*time.Second, time.Millisecond, time.Hour),
 		},
-		Build: func(w *sim.World, values scenarios.Values, _ string) scenarios.Setup {
-			setup := scenarios.Setup{Span: values.Duration("span")}
+		Build: func(w *sim.World, values runner.Values, _ string) runner.Setup {
+			setup := runner.Setup{Span: values.Duration("span")}
 			for i := range values.Int("nodes") {
 				w.AddNode(fmt.Sprintf("node %d", i+1), func() sim.Node { return idle{} })
 			}
@@ -412,7 +410,7 @@ func brittle() *scenarios.Scenario {
 // Two crashes are needed at the times of the plan, but one is enough at an earlier
 // time, which only resampling finds.
 func TestShrinkMovesFaultsInTime(t *testing.T) {
-	config := scenarios.Config{Plan: faults.Plan{
+	config := runner.Config{Plan: faults.Plan{
 		{At: 3 * time.Second, For: 50 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
 		{At: 4 * time.Second, For: 50 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
 	}}
@@ -424,7 +422,7 @@ func TestShrinkMovesFaultsInTime(t *testing.T) {
 
 // Each operation fails unless its choice is benign, so the smallest run that misses the objective barely misses it.
 func TestShrinkKeepsAnOverloadSevere(t *testing.T) {
-	s := scenarios.New("overload", func(w *sim.World) scenarios.Setup {
+	s := runner.New("overload", func(w *sim.World) runner.Setup {
 		w.Go("client 1", func(p *sim.Process) {
 			for range 40 {
 				if op := p.Invoke("page"); p.Rand("load").Shrinkable().N(1000) == 0 {
@@ -434,11 +432,11 @@ func TestShrinkKeepsAnOverloadSevere(t *testing.T) {
 				}
 			}
 		})
-		return scenarios.Setup{Faults: "calm", Check: func() (checkers.Verdict, []checkers.Violation) {
+		return runner.Setup{Faults: "calm", Check: func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.VerdictOf(checkers.Objectives(w.History(), checkers.Objective{PerMille: 500}))
 		}}
 	})
-	shrunk, err := shrinker.Shrink{Scenario: s, Runs: 500}.Run(t.Context(), scenarios.Config{Seed: 1})
+	shrunk, err := shrinker.Shrink{Scenario: s, Runs: 500}.Run(t.Context(), runner.Config{Seed: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

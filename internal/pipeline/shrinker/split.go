@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -25,7 +25,7 @@ func (sh *shrinker) splitFaults() bool {
 
 // splitLoops does so for crash loops.
 func (sh *shrinker) splitLoops([]choice.Override) bool {
-	return sh.splitEach(func(e faults.Entry) (scenarios.Config, faults.Plan) {
+	return sh.splitEach(func(e faults.Entry) (runner.Config, faults.Plan) {
 		loop, ok := e.Fault.(faults.CrashLoop)
 		if !ok {
 			return sh.best, nil
@@ -36,7 +36,7 @@ func (sh *shrinker) splitLoops([]choice.Override) bool {
 }
 
 // splitEach splits the entries for which effectsOf returns some, with the configuration in which they do the same.
-func (sh *shrinker) splitEach(effectsOf func(faults.Entry) (scenarios.Config, faults.Plan)) (changed bool) {
+func (sh *shrinker) splitEach(effectsOf func(faults.Entry) (runner.Config, faults.Plan)) (changed bool) {
 	for i := 0; i < len(sh.best.Plan) && sh.running(); i++ {
 		config, effects := effectsOf(sh.best.Plan[i])
 		if len(effects) > 0 && len(effects) <= mostEffects && sh.split(config, i, effects) {
@@ -48,10 +48,10 @@ func (sh *shrinker) splitEach(effectsOf func(faults.Entry) (scenarios.Config, fa
 }
 
 // split replaces an entry by as few of its effects as possible, if that leaves a short plan.
-func (sh *shrinker) split(config scenarios.Config, i int, effects faults.Plan) bool {
+func (sh *shrinker) split(config runner.Config, i int, effects faults.Plan) bool {
 	before := sh.state
 	others := slices.Delete(slices.Clone(config.Plan), i, i+1)
-	with := func(remaining []faults.Entry) scenarios.Config {
+	with := func(remaining []faults.Entry) runner.Config {
 		candidate := config
 		candidate.Plan = append(append(faults.Plan{}, others...), remaining...) // never nil: that would draw a plan
 		candidate.Plan.Sort()

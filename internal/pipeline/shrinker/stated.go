@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
@@ -16,7 +16,7 @@ import (
 
 func (sh *shrinker) isStated(parameter string) bool { return slices.Contains(sh.stated, parameter) }
 
-func clientNames(r *scenarios.Result) (names []string) {
+func clientNames(r *runner.Result) (names []string) {
 	for _, id := range r.World.Clients() {
 		names = append(names, r.World.Name(id))
 	}
@@ -25,7 +25,7 @@ func clientNames(r *scenarios.Result) (names []string) {
 
 // workloadOf returns how many clients the workload of a candidate has, and the most operations that one of them has. Both
 // are 0 without a workload.
-func (sh *shrinker) workloadOf(config scenarios.Config) (clients, each int) {
+func (sh *shrinker) workloadOf(config runner.Config) (clients, each int) {
 	size := func(parameter string) int {
 		n, _ := strconv.Atoi(cmp.Or(config.Parameters[parameter], sh.shrunk.Result.Values[parameter])) // 0 if it has none
 		return n
@@ -50,7 +50,7 @@ func omissions(client string, operations int, omits func(operation int) bool) (o
 
 // drawOmissions returns the choices that leave a sample about as few operations as a parameter would, if their number is
 // stated. Its faults are in the first part of the fault phase, the whole halved so many times, and so are these operations.
-func (sh *shrinker) drawOmissions(sample scenarios.Config, most int, halvings uint64, draw *choice.Stream) (overrides []choice.Override) {
+func (sh *shrinker) drawOmissions(sample runner.Config, most int, halvings uint64, draw *choice.Stream) (overrides []choice.Override) {
 	clients, each := sh.workloadOf(sample)
 	if !sh.isStated("operations") || clients == 0 {
 		return nil

@@ -7,11 +7,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -36,15 +36,15 @@ func (f *forgetful) Receive(from sim.NodeID, m sim.Message) {
 }
 
 // shrinkForgetful returns the first failure of that store with some sizes, and the smallest run that has it.
-func shrinkForgetful(t *testing.T, setSizes func(*scenarios.Setup)) (found scenarios.Values, smallest *scenarios.Result) {
+func shrinkForgetful(t *testing.T, setSizes func(*sim.World, *runner.Setup)) (found runner.Values, smallest *runner.Result) {
 	t.Helper()
-	s := scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
+	s := runner.New("forgetful", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return new(forgetful) })
-		setup := scenarios.Setup{
-			Workload: scenarios.Workload{Store: scenarios.Server(server, 50*time.Millisecond), Keys: 3},
-			Faults:   "crash", Check: scenarios.Linearizable(w, "kv"),
+		setup := runner.Setup{
+			Workload: runner.Workload{Store: runner.Server(server, 50*time.Millisecond), Keys: 3},
+			Faults:   "crash", Check: runner.Linearizable(w, "kv"),
 		}
-		setSizes(&setup)
+		setSizes(w, &setup)
 		return setup
 	})
 	report, err := explore.Hunt{Scenario: s, Seeds: 100}.Run(t.Context())
@@ -64,15 +64,15 @@ func shrinkForgetful(t *testing.T, setSizes func(*scenarios.Setup)) (found scena
 }
 
 func TestShrunkRunHasTheSizesThatItsSetupStates(t *testing.T) {
-	found, smallest := shrinkForgetful(t, func(s *scenarios.Setup) {
+	found, smallest := shrinkForgetful(t, func(w *sim.World, s *runner.Setup) {
 		s.Workload.Clients, s.Workload.Operations = 4, 200
 		s.Span, s.Bound = 8*time.Second, 20*time.Second
 	})
-	listed := friend.Of(smallest).Listed()
+	listed := smallest.Listed()
 	if listed == smallest {
 		t.Fatal("the failure has no list of steps")
 	}
-	for what, got := range map[string]scenarios.Values{
+	for what, got := range map[string]runner.Values{
 		"the shrunk run": smallest.Values, "its list": listed.Values, "its file": store.NewRepro(smallest).Parameters,
 	} {
 		if diff := cmp.Diff(found, got); diff != "" {
@@ -85,11 +85,11 @@ func TestShrunkRunHasTheSizesThatItsSetupStates(t *testing.T) {
 }
 
 func TestSizesThatAreDefaultsAreLowered(t *testing.T) {
-	for name, setSizes := range map[string]func(*scenarios.Setup){
-		"of a setup": func(*scenarios.Setup) {},
-		"of a ready workload": func(s *scenarios.Setup) {
+	for name, setSizes := range map[string]func(*sim.World, *runner.Setup){
+		"of a setup": func(*sim.World, *runner.Setup) {},
+		"of a ready workload": func(w *sim.World, s *runner.Setup) {
 			s.Workload.Clients, s.Workload.Operations, s.Span = 2, 40, 5*time.Second
-			friend.Of(s).SetReadyMade()
+			(*engine.World)(w).Attach(&runner.ReadyMade{Clients: 2, Operations: 40, Span: 5 * time.Second})
 		},
 	} {
 		found, smallest := shrinkForgetful(t, setSizes)
@@ -102,9 +102,9 @@ func TestSizesThatAreDefaultsAreLowered(t *testing.T) {
 }
 
 func TestSizeOfAReadyWorkloadStaysIfTheTestHasChangedIt(t *testing.T) {
-	_, smallest := shrinkForgetful(t, func(s *scenarios.Setup) {
+	_, smallest := shrinkForgetful(t, func(w *sim.World, s *runner.Setup) {
 		s.Workload.Clients, s.Workload.Operations, s.Span = 2, 40, 5*time.Second
-		friend.Of(s).SetReadyMade()
+		(*engine.World)(w).Attach(&runner.ReadyMade{Clients: 2, Operations: 40, Span: 5 * time.Second})
 		s.Workload.Clients = 3
 	})
 	if smallest.Values["clients"] != "3" {

@@ -5,24 +5,23 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/stepshrinker"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // List pairs a failing run with one that follows a short list of steps. If there is none, it notes why.
-func (s Shrink) List(ctx context.Context, failed *scenarios.Result) {
+func (s Shrink) List(ctx context.Context, failed *runner.Result) {
 	s.KeepSymptom = true // both runs are saved as one failure
 	wanted := &shrinker{Shrink: s, want: failed.Violations[0]}
-	fails := func(r *scenarios.Result) bool {
+	fails := func(r *runner.Result) bool {
 		return wanted.reproduces(r) && serversStall(&r.Violations[0]) == serversStall(&wanted.want)
 	}
 	listed, err := stepshrinker.Shrink{Executor: s.executor(), Fails: fails, Haste: s.Haste, Display: s.Display}.From(ctx, failed)
 	if err != nil {
-		friend.Of(failed).SetUnlisted(err.Error())
+		failed.SetUnlisted(err.Error())
 	}
 	if listed != nil {
-		friend.Of(failed).Pair(listed)
+		failed.Pair(listed)
 	}
 }
 
@@ -32,8 +31,8 @@ func serversStall(v *checkers.Violation) bool {
 }
 
 // fromList shrinks a saved failure of which only the list of steps still fails.
-func (s Shrink) fromList(ctx context.Context, given *scenarios.Result) *Shrunk {
+func (s Shrink) fromList(ctx context.Context, given *runner.Result) *Shrunk {
 	s.List(ctx, given)
-	shortest := friend.Of(given).Listed()
+	shortest := given.Listed()
 	return &Shrunk{Result: shortest, Runs: 1, Minimal: ctx.Err() == nil, Before: sizeOf(given), After: sizeOf(shortest)}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -31,7 +31,7 @@ func (sh *shrinker) vary() {
 	for len(sh.best.Plan) > shortSeries && sh.running() {
 		from, first := sh.best, uint64(sh.shrunk.Runs)
 		choices, _ := sh.measure()
-		variation := func(i int) scenarios.Config { return varied(from, choices, first+uint64(i)) }
+		variation := func(i int) runner.Config { return varied(from, choices, first+uint64(i)) }
 		_, found := sh.tryRandom(patience, variation, sh.running)
 		if !found {
 			break
@@ -42,7 +42,7 @@ func (sh *shrinker) vary() {
 }
 
 // varied returns the n-th variation of a run, which has these choices. It has fewer faults.
-func varied(config scenarios.Config, choices []choice.Override, n uint64) scenarios.Config {
+func varied(config runner.Config, choices []choice.Override, n uint64) runner.Config {
 	config.Seed += n
 	draw := choice.NewStream(choice.Seed(config.Seed), "shrink", "variation")
 	config.Plan = slices.Clone(config.Plan)

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -26,9 +26,9 @@ func newStart(plan faults.Plan, steps []steplist.Step, extent steplist.Extent, u
 
 // starts returns the lists that may have the failure of a run, those with the cheapest trials first. A list must end by
 // the time latest.
-func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (starts []start) {
+func (m *minimizer) starts(failed *runner.Result, latest time.Duration) (starts []start) {
 	steps := m.observe(failed)
-	plan := slices.DeleteFunc(slices.Clone(friend.Of(failed).PlainPlan()), onlyTimesOperations)
+	plan := slices.DeleteFunc(slices.Clone(failed.PlainPlan()), onlyTimesOperations)
 	plans := []faults.Plan{without(plan, isStep)}
 	// Steps can't stand for a fault that the freedoms lack, nor for a partition that lasts through the recovery.
 	lasting := slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
@@ -61,7 +61,7 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 		}
 	}
 
-	faultPhase := before(friend.Of(failed).Span(), steps)
+	faultPhase := before(failed.Span(), steps)
 	for _, plan := range plans {
 		starts = append(starts, newStart(plan, faultPhase, steplist.WholeRun, latest))
 	}
@@ -69,7 +69,7 @@ func (m *minimizer) starts(failed *scenarios.Result, latest time.Duration) (star
 }
 
 // extentOfList returns how much of a run shows its failure, if its list goes up to the violation.
-func extentOfList(failed *scenarios.Result) steplist.Extent {
+func extentOfList(failed *runner.Result) steplist.Extent {
 	switch {
 	case stalls(failed): // no list goes so far
 		return steplist.WholeRun
@@ -80,7 +80,7 @@ func extentOfList(failed *scenarios.Result) steplist.Extent {
 }
 
 // observe returns the steps of a run, each with its time.
-func (m *minimizer) observe(failed *scenarios.Result) []steplist.Step {
+func (m *minimizer) observe(failed *runner.Result) []steplist.Step {
 	if failed.Config.Steps != nil {
 		return failed.Config.Steps.Steps
 	}
@@ -90,7 +90,7 @@ func (m *minimizer) observe(failed *scenarios.Result) []steplist.Step {
 	if observed == nil {
 		return nil
 	}
-	return steplist.Timed(friend.Of(observed.World).Taken())
+	return steplist.Timed(conduct.Of(observed.World).Taken())
 }
 
 // before returns the steps before the end of the faults, and those that admit later operations.

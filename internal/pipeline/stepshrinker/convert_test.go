@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -44,8 +44,8 @@ func (s *lateSyncer) Receive(from sim.NodeID, _ sim.Message) {
 
 const theStore = 1
 
-func lateSyncScenario() *scenarios.Scenario {
-	return scenarios.New("late sync", func(w *sim.World) scenarios.Setup {
+func lateSyncScenario() *runner.Scenario {
+	return runner.New("late sync", func(w *sim.World) runner.Setup {
 		var lost, acknowledged bool
 		w.AddNode("store", func() sim.Node { return &lateSyncer{lost: &lost} })
 		w.Go("client", func(p *sim.Process) {
@@ -53,7 +53,7 @@ func lateSyncScenario() *scenarios.Scenario {
 			acknowledged = err == nil
 		})
 		w.AfterEach(func() { w.Always("what was acknowledged is kept", !acknowledged || !lost) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 }
 
@@ -68,8 +68,8 @@ func TestObservingKeepsARunWithAnAimedCrash(t *testing.T) {
 			for _, after := range []bool{false, true} {
 				for _, strike := range []bool{false, true} {
 					plan := aimedPlan(faults.Place{Operation: operation, Then: then, After: after, Strike: strike})
-					plain := run(t, lateSyncScenario(), scenarios.Config{Plan: plan})
-					observed := run(t, lateSyncScenario(), scenarios.Config{Plan: plan, Steps: &steplist.List{Observe: true}})
+					plain := run(t, lateSyncScenario(), runner.Config{Plan: plan})
+					observed := run(t, lateSyncScenario(), runner.Config{Plan: plan, Steps: &steplist.List{Observe: true}})
 					if observed.Hash != plain.Hash {
 						t.Errorf("observing has changed the run of %+v", plan[0].Fault)
 					}
@@ -82,7 +82,7 @@ func TestObservingKeepsARunWithAnAimedCrash(t *testing.T) {
 func TestFailureWithAnAnswerBetweenAWriteAndItsCrashHasAList(t *testing.T) {
 	s := lateSyncScenario()
 	plan := aimedPlan(faults.Place{Operation: "sync", Then: "crash", Strike: true})
-	failed := run(t, s, scenarios.Config{Plan: plan})
+	failed := run(t, s, runner.Config{Plan: plan})
 	if failed.Verdict != checkers.Violated {
 		t.Fatalf("the plan %s", failed.Verdict)
 	}

@@ -6,14 +6,15 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/dev/spectest"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
 )
 
-func run(t testing.TB, s *scenarios.Scenario, config scenarios.Config) *scenarios.Result {
+func run(t testing.TB, s *runner.Scenario, config runner.Config) *runner.Result {
 	t.Helper()
 	r, err := s.Run(t.Context(), config)
 	if err != nil {
@@ -23,14 +24,14 @@ func run(t testing.TB, s *scenarios.Scenario, config scenarios.Config) *scenario
 }
 
 func TestNoListFailsCorrectCode(t *testing.T) {
-	correct := builtin.All()
+	correct := bundled.All()
 	for _, flaw := range flaws.All {
-		correct = append(correct, scenarios.New(flaw.Name, flaw.Fixed))
+		correct = append(correct, scenarios.New(flaw.Name, flaw.Fixed).Inner())
 	}
 	for _, s := range correct {
 		t.Run(s.ID, func(t *testing.T) {
 			for _, seed := range slow.Seeds(3, 200) {
-				config := scenarios.Config{Seed: seed, Mixed: true, Steps: &steplist.List{Observe: true}}
+				config := runner.Config{Seed: seed, Mixed: true, Steps: &steplist.List{Observe: true}}
 				config.Steps = spectest.Scramble(run(t, s, config), seed)
 				config.Plan = faults.Plan{}
 				r := run(t, s, config)

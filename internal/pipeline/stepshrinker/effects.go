@@ -1,19 +1,18 @@
 package stepshrinker
 
 import (
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // absentFrom returns the [steplist.Implicit] kinds of fault whose effects a failing run does not have. Its list must do
 // without them too. Otherwise it might be shorter by way of another bug, which violates the same property.
-func absentFrom(failed *scenarios.Result) (absent []string) {
+func absentFrom(failed *runner.Result) (absent []string) {
 	if failed.Config.Steps != nil {
 		return failed.Config.Steps.Without
 	}
-	plan := friend.Of(failed).PlainPlan()
+	plan := failed.PlainPlan()
 	// The pause of a client counts as a pause and as a delay, but gives a list no right to those of servers and links.
 	others := without(plan, func(kind string) bool { return kind == steplist.ClientPause })
 	for _, kind := range steplist.Implicit {

@@ -13,7 +13,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -28,7 +28,7 @@ type candidate struct {
 type minimizer struct {
 	Shrink
 	ctx    context.Context
-	config scenarios.Config
+	config runner.Config
 	trial  steplist.Trial
 	left   int  // of the budget
 	stuck  bool // a run does not end, and each further one would keep a core busy too
@@ -196,7 +196,7 @@ func (m *minimizer) status() progress.Status {
 }
 
 // run makes a run within the budget, or returns nil.
-func (m *minimizer) run(config scenarios.Config) *scenarios.Result {
+func (m *minimizer) run(config runner.Config) *runner.Result {
 	if !m.running() {
 		return nil
 	}

@@ -5,12 +5,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/stepshrinker"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -49,11 +48,11 @@ func (n *issuer) issue() {
 	n.used[id] = true
 }
 
-func issuing(judge func(n *issuer, repeated bool)) *scenarios.Scenario {
-	return scenarios.New("issuing", func(w *sim.World) scenarios.Setup {
+func issuing(judge func(n *issuer, repeated bool)) *runner.Scenario {
+	return runner.New("issuing", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return &issuer{judge: judge} })
-		client := func(c *scenarios.Client) { c.Each(func(int) { c.Send(server, "issue") }) }
-		return scenarios.Setup{Faults: "network", Workload: scenarios.Workload{Client: client}}
+		client := func(c *runner.Client) { c.Each(func(int) { c.Send(server, "issue") }) }
+		return runner.Setup{Faults: "network", Workload: runner.Workload{Client: client}}
 	})
 }
 
@@ -64,15 +63,15 @@ func TestShrinkingNeverMakesIDsEqual(t *testing.T) {
 	})
 	fixed := issuing(func(n *issuer, repeated bool) { n.env.Always("the ID is good", !repeated) })
 	for seed := range uint64(3) {
-		shrunk, err := shrinker.Shrink{Scenario: flawed, Runs: 300}.Run(t.Context(), scenarios.Config{Seed: seed})
+		shrunk, err := shrinker.Shrink{Scenario: flawed, Runs: 300}.Run(t.Context(), runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}
-		listed := friend.Of(shrunk.Result).Listed()
+		listed := shrunk.Result.Listed()
 		if listed == shrunk.Result {
 			t.Fatalf("seed %d: the failure has no list", seed)
 		}
-		for _, r := range []*scenarios.Result{shrunk.Result, listed} {
+		for _, r := range []*runner.Result{shrunk.Result, listed} {
 			verdict := run(t, fixed, r.Config).Verdict
 			if verdict != checkers.Holds {
 				t.Errorf("seed %d: with the fix it is %s: %+v", seed, verdict, r.Config)
@@ -83,7 +82,7 @@ func TestShrinkingNeverMakesIDsEqual(t *testing.T) {
 
 func TestShrinkingAFileWithZerosGivesItRandomNumbers(t *testing.T) {
 	flawed := issuing(func(n *issuer, _ bool) { n.env.Always("it is idle", n.ticks < 2) })
-	withZeros := scenarios.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}}
+	withZeros := runner.Config{Plan: faults.Plan{}, Choices: choice.Mode{Benign: true}}
 	shrunk, err := shrinker.Shrink{Scenario: flawed, Runs: 100}.Run(t.Context(), withZeros)
 	if err != nil || !shrunk.Result.Config.Choices.IsCalm {
 		t.Errorf("got %+v, %v", shrunk, err)
@@ -94,7 +93,7 @@ func TestListKeepsTheSymptomOfItsPlan(t *testing.T) {
 	// Without its ticks the list would be shorter, and would show the other bug.
 	s := issuing(func(*issuer, bool) {})
 	build := s.Build
-	s.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	s.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		w.AfterEach(func() {
 			n, up := w.Node(1).(*issuer)
 			switch {
@@ -106,7 +105,7 @@ func TestListKeepsTheSymptomOfItsPlan(t *testing.T) {
 		})
 		return build(w, values, mistake)
 	}
-	config := scenarios.Config{Plan: faults.Plan{}, Parameters: map[string]string{"clients": "1", "operations": "6"}}
+	config := runner.Config{Plan: faults.Plan{}, Parameters: map[string]string{"clients": "1", "operations": "6"}}
 	failed := run(t, s, config)
 	want := shrinker.SymptomOf(&failed.Violations[0])
 	got := shrinker.SymptomOf(&list(t, s, failed).Violations[0])
@@ -119,7 +118,7 @@ func TestListThatFailsOnlyAsATrialIsDropped(t *testing.T) {
 	isTrial := func(list *steplist.List) bool { return list != nil && list.Trial != nil }
 	shrink := stepshrinker.Shrink{
 		Executor: executor.Executor{Scenario: flawedElection.scenario()},
-		Fails:    func(r *scenarios.Result) bool { return r.Verdict == checkers.Violated && isTrial(r.Config.Steps) },
+		Fails:    func(r *runner.Result) bool { return r.Verdict == checkers.Violated && isTrial(r.Config.Steps) },
 	}
 	listed, err := shrink.From(t.Context(), flawedElection.fail(t))
 	if listed != nil {

@@ -9,21 +9,21 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // A Shrink looks for the shortest list of steps with a failure.
 type Shrink struct {
 	Executor executor.Executor
-	Fails    func(*scenarios.Result) bool // whether a run has the failure
-	Haste    int                          // divides the budget, for one of many failures
-	Display  *progress.Display            // shows how many steps are left; it may be nil
+	Fails    func(*runner.Result) bool // whether a run has the failure
+	Haste    int                       // divides the budget, for one of many failures
+	Display  *progress.Display         // shows how many steps are left; it may be nil
 }
 
 // The budget counts events, so that a busy computer gives the same list. It is a few seconds, and most failures need a tenth of it.
@@ -39,7 +39,7 @@ const (
 //
 // If there is no such run, the error says why, in words that can follow "because". Both results are nil for real code,
 // whose reports have other steps.
-func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.Result, error) {
+func (s Shrink) From(ctx context.Context, failed *runner.Result) (*runner.Result, error) {
 	if !ofNodes(failed) || failed.Config.Source != nil {
 		return nil, nil
 	}
@@ -56,8 +56,8 @@ func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.
 	m.config.EventLimit = 4*failed.Counts.Events + 100_000
 	m.listExtent = extentOfList(failed)
 	var latest time.Duration
-	m.trial.Freedoms, latest = friend.Of(failed).Freedoms()
-	m.origin, m.span = friend.Of(failed).Origin(), friend.Of(failed).Span()
+	m.trial.Freedoms, latest = failed.Freedoms()
+	m.origin, m.span = failed.Origin(), failed.Span()
 	whole := budget / max(s.Haste, 1)
 	m.left = whole
 
@@ -87,11 +87,11 @@ func (s Shrink) From(ctx context.Context, failed *scenarios.Result) (*scenarios.
 }
 
 // ofNodes reports whether all events of a run are those of state machines and processes.
-func ofNodes(r *scenarios.Result) bool {
-	return !r.World.HasMachines() && !executor.HasPrograms(r) && !executor.HasDatabase(r)
+func ofNodes(r *runner.Result) bool {
+	return !host.Of(r.World).HasMachines() && !executor.HasPrograms(r) && !executor.HasDatabase(r)
 }
 
-func (m *minimizer) configOf(c candidate, trial *steplist.Trial) scenarios.Config {
+func (m *minimizer) configOf(c candidate, trial *steplist.Trial) runner.Config {
 	config := m.config
 	config.Plan = append(faults.Plan{}, c.plan...) // never nil: that would draw a plan
 	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Trial: trial, Eager: c.eager}

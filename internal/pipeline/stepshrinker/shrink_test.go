@@ -9,15 +9,15 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -37,8 +37,8 @@ type (
 
 const theVoter = 3
 
-func (e election) scenario() *scenarios.Scenario {
-	return scenarios.New("election", func(w *sim.World) scenarios.Setup {
+func (e election) scenario() *runner.Scenario {
+	return runner.New("election", func(w *sim.World) runner.Setup {
 		elected := make(map[sim.NodeID]bool)
 		for i, name := range []string{"a", "b"} {
 			period := e.period * time.Duration(2+i)
@@ -52,7 +52,7 @@ func (e election) scenario() *scenarios.Scenario {
 			return &voter{votedFor: votedFor}
 		})
 		w.AfterEach(func() { w.Always("one is elected", len(elected) < 2) })
-		return scenarios.Setup{Without: e.without}
+		return runner.Setup{Without: e.without}
 	})
 }
 
@@ -95,19 +95,19 @@ func (v *voter) Receive(from sim.NodeID, _ sim.Message) {
 var flawedElection = election{period: 50 * time.Millisecond}
 
 // fail returns a run in which the voter restarts late, and just before b asks.
-func (e election) fail(t *testing.T) *scenarios.Result {
+func (e election) fail(t *testing.T) *runner.Result {
 	crash := faults.Entry{At: 3120 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{theVoter}}}
-	r := run(t, e.scenario(), scenarios.Config{Mixed: true, Plan: faults.Plan{crash}})
+	r := run(t, e.scenario(), runner.Config{Mixed: true, Plan: faults.Plan{crash}})
 	if r.Verdict != checkers.Violated {
 		t.Fatalf("the plan %s", r.Verdict)
 	}
 	return r
 }
 
-func list(t *testing.T, s *scenarios.Scenario, failed *scenarios.Result) *scenarios.Result {
+func list(t *testing.T, s *runner.Scenario, failed *runner.Result) *runner.Result {
 	t.Helper()
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
-	listed := friend.Of(failed).Listed()
+	listed := failed.Listed()
 	if listed == failed {
 		t.Fatal("the failure has no list")
 	}
@@ -134,10 +134,10 @@ func TestListHasNoFaultThatTheSetupLacks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := friend.Of(recorded.World)
-	late := slices.ContainsFunc(w.Taken(), func(s steplist.Taken) bool { return s.Late })
-	if late || len(w.Account().Mishaps) > 0 || len(w.Taken()) > 12 {
-		t.Errorf("steps %+v\nmishaps %+v", w.Taken(), w.Account().Mishaps)
+	w := recorded.World
+	late := slices.ContainsFunc(conduct.Of(w).Taken(), func(s steplist.Taken) bool { return s.Late })
+	if late || len(conduct.Of(w).Account().Mishaps) > 0 || len(conduct.Of(w).Taken()) > 12 {
+		t.Errorf("steps %+v\nmishaps %+v", conduct.Of(w).Taken(), conduct.Of(w).Account().Mishaps)
 	}
 }
 
@@ -152,7 +152,7 @@ func TestSavedListSurvivesOtherTimersButNotTheFix(t *testing.T) {
 	}
 
 	same := replay(flawedElection, repro)
-	if !same.SameTrace || same.OnlyListFails() || friend.Of(same.Result).Listed().Hash != repro.Listed.TraceHash {
+	if !same.SameTrace || same.OnlyListFails() || same.Result.Listed().Hash != repro.Listed.TraceHash {
 		t.Errorf("unchanged code: %+v", same)
 	}
 
@@ -187,7 +187,7 @@ var variousBugs = []string{"quorum.ackBeforeSync", "lsm.logWithoutChecksums", "p
 	"outbox.dualWrite", "transaction.neverAsks"}
 
 func TestListsOfInjectedBugsPassWithoutThem(t *testing.T) {
-	for _, s := range builtin.All() {
+	for _, s := range bundled.All() {
 		for _, m := range s.Mistakes {
 			if s.ID == "service" || !slow.Enabled && !slices.Contains(variousBugs, m.ID) {
 				continue
@@ -214,7 +214,7 @@ func TestOverloadKeepsItsPlan(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, _ := builtin.Find(repro.Scenario)
+	s, _ := bundled.Find(repro.Scenario)
 	failed := run(t, s, repro.Config())
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
 	if store.NewRepro(failed).Listed != nil {
@@ -226,7 +226,7 @@ func TestCrashThatOnlyHastensATimerGoes(t *testing.T) {
 	e := flawedElection
 	e.eager = true
 	crash := faults.Entry{At: 110 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{2, theVoter}}}
-	failed := run(t, e.scenario(), scenarios.Config{Mixed: true, Plan: faults.Plan{crash}})
+	failed := run(t, e.scenario(), runner.Config{Mixed: true, Plan: faults.Plan{crash}})
 	for _, s := range list(t, e.scenario(), failed).Config.Steps.Steps {
 		if s.Do.EndsNode() && s.Node != theVoter {
 			t.Errorf("it has %+v", s)

@@ -6,22 +6,21 @@ import (
 	"sort"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // A run that violates liveness goes on until its bound has passed, and each shorter list that still fails would pay for
 // that again. So trials wait less, and only their results are tested with the whole bound.
 
-func stalls(r *scenarios.Result) bool { return r.Violations[0].Checker == "liveness" }
+func stalls(r *runner.Result) bool { return r.Violations[0].Checker == "liveness" }
 
 // startsOfStall returns the lists that may lead into a stall. Late messages still arrive when the faults have ended, and
 // the stall may begin only after those. So some lists go on beyond the span, until they have become shorter.
-func startsOfStall(failed *scenarios.Result, plans []faults.Plan, steps []steplist.Step, latest time.Duration) (starts []start) {
+func startsOfStall(failed *runner.Result, plans []faults.Plan, steps []steplist.Step, latest time.Duration) (starts []start) {
 	for _, beyond := range []time.Duration{0, time.Second, 3 * time.Second} {
-		end := friend.Of(failed).Span() + beyond
+		end := failed.Span() + beyond
 		for _, plan := range plans {
 			s := newStart(plan, before(end, steps), steplist.ListHealed, max(latest, end))
 			s.bounds, s.advances = shorterBounds(failed), true
@@ -68,13 +67,13 @@ func (m *minimizer) advanceLastingFaults(c candidate) candidate {
 }
 
 // shorterBounds returns the bounds for the trials of a failure, the shortest first. The last is 0, for that of the setup.
-func shorterBounds(failed *scenarios.Result) (bounds []time.Duration) {
+func shorterBounds(failed *runner.Result) (bounds []time.Duration) {
 	const (
 		cheapRun = 1000        // events
 		shortest = time.Second // below that, most timeouts would look like a stall
 	)
 	for _, divisor := range []time.Duration{10, 4} {
-		bound := friend.Of(failed).Bound() / divisor
+		bound := failed.Bound() / divisor
 		if bound >= shortest && failed.Counts.Events/uint64(divisor) >= cheapRun {
 			bounds = append(bounds, bound)
 		}

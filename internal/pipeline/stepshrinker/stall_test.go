@@ -8,15 +8,16 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -48,7 +49,7 @@ func (p *poller) Receive(from sim.NodeID, _ sim.Message) {
 	p.answered = true
 }
 
-func storyOf(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) string {
+func storyOf(t *testing.T, s *runner.Scenario, r *runner.Result) string {
 	t.Helper()
 	told, err := triage.Record(t.Context(), s, r)
 	if err != nil {
@@ -58,16 +59,16 @@ func storyOf(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) string {
 }
 
 func TestStallIsAListAndOneRound(t *testing.T) {
-	s := scenarios.New("pollers", func(w *sim.World) scenarios.Setup {
+	s := runner.New("pollers", func(w *sim.World) runner.Setup {
 		a := w.AddNode("a", func() sim.Node { return new(poller) })
 		w.AddNode("b", func() sim.Node { return new(poller) })
-		return scenarios.Setup{Core: 2, Done: func() bool { return w.Node(a).(*poller).answered }}
+		return runner.Setup{Core: 2, Done: func() bool { return w.Node(a).(*poller).answered }}
 	})
 	plan, err := faults.ReadPlan(strings.NewReader(`[{"at":"0s","for":"4s","fault":"loss","rate":"100%","kinds":["vote"]}]`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	story := storyOf(t, s, list(t, s, run(t, s, scenarios.Config{Plan: plan})))
+	story := storyOf(t, s, list(t, s, run(t, s, runner.Config{Plan: plan})))
 	before, round, found := strings.Cut(story, "(one round of what then repeats until")
 	if !found || !strings.Contains(before, "sends vote to a (") || strings.Count(round, "b receives ask") != 1 || len(story) > 2000 {
 		t.Errorf("got\n%s", story)
@@ -75,16 +76,16 @@ func TestStallIsAListAndOneRound(t *testing.T) {
 }
 
 func TestFailureWithoutAListSaysWhy(t *testing.T) {
-	s := scenarios.New("busy", func(w *sim.World) scenarios.Setup {
+	s := runner.New("busy", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) {
 			for range 60_000 {
 				p.Sleep(time.Microsecond)
 			}
 			p.Always("it never ends", false)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
-	failed := run(t, s, scenarios.Config{})
+	failed := run(t, s, runner.Config{})
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
 	const want = "Steps that don't matter could not be removed from this run, because the run has more than 50,000 events."
 	story := storyOf(t, s, failed)
@@ -100,18 +101,18 @@ func TestListHasOnlyTheEffectsOfItsPlan(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	account := friend.Of(told.World).Account()
+	account := conduct.Of(told.World).Account()
 	if len(account.Mishaps)+len(account.Overdue) > 0 || account.Freedoms.Loss || account.Freedoms.Delay || account.Freedoms.Pause {
 		t.Errorf("the plan has only a crash, but the list has %+v", account)
 	}
 }
 
 func TestStoredStallsGetLists(t *testing.T) {
-	stored := make(map[string]*scenarios.Scenario) // by the paths of their failures
+	stored := make(map[string]*runner.Scenario) // by the paths of their failures
 	for _, flaw := range flaws.All {
-		stored["../../../examples/flaws/testdata/"+flaw.Name] = scenarios.New(flaw.Name, flaw.Flawed)
+		stored["../../../examples/flaws/testdata/"+flaw.Name] = scenarios.New(flaw.Name, flaw.Flawed).Inner()
 	}
-	for _, s := range builtin.All() {
+	for _, s := range bundled.All() {
 		for _, m := range s.Mistakes {
 			stored["../../search/explore/testdata/repros/"+m.ID] = s
 		}
@@ -130,7 +131,7 @@ func TestStoredStallsGetLists(t *testing.T) {
 			t.Fatalf("%s holds", path)
 		}
 		shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
-		if friend.Of(failed).Listed() != failed {
+		if failed.Listed() != failed {
 			listed = append(listed, path)
 		} else {
 			unlisted = append(unlisted, path)
@@ -144,7 +145,7 @@ func TestStoredStallsGetLists(t *testing.T) {
 
 // A sender that never tries again needs its question and the answer to arrive.
 func TestLostQuestionIsMarkedAlthoughItNeedsAnAnswer(t *testing.T) {
-	s := scenarios.New("once", func(w *sim.World) scenarios.Setup {
+	s := runner.New("once", func(w *sim.World) runner.Setup {
 		answered := false
 		w.Serve("a", func(p *sim.Process) {
 			p.Send(2, ask{})
@@ -157,10 +158,10 @@ func TestLostQuestionIsMarkedAlthoughItNeedsAnAnswer(t *testing.T) {
 			p.Sleep(time.Second)
 			p.Sleep(sim.MaxTime)
 		})
-		return scenarios.Setup{Core: 3, Done: func() bool { return answered }}
+		return runner.Setup{Core: 3, Done: func() bool { return answered }}
 	})
 	// The timer of c only keeps the list going until the answer is due.
-	config := scenarios.Config{Mixed: true, Plan: faults.Plan{}}
+	config := runner.Config{Mixed: true, Plan: faults.Plan{}}
 	config.Steps = &steplist.List{Steps: []steplist.Step{{ID: 1, Do: steplist.Timer, Node: 3}}}
 	told, err := triage.Record(t.Context(), s, run(t, s, config))
 	if err != nil {

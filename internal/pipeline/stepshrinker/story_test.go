@@ -7,12 +7,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -36,9 +37,9 @@ func (l *latecomer) Receive(from sim.NodeID, _ sim.Message) {
 	l.env.Send(from, vote{})
 }
 
-func failWithoutFaults(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
+func failWithoutFaults(t *testing.T, s *runner.Scenario) *runner.Result {
 	t.Helper()
-	failed := run(t, s, scenarios.Config{Mixed: true, Plan: faults.Plan{}})
+	failed := run(t, s, runner.Config{Mixed: true, Plan: faults.Plan{}})
 	if failed.Verdict != checkers.Violated {
 		t.Fatalf("the run %s", failed.Verdict)
 	}
@@ -46,9 +47,9 @@ func failWithoutFaults(t *testing.T, s *scenarios.Scenario) *scenarios.Result {
 }
 
 func TestOperationBeginsWhenItIsAccepted(t *testing.T) {
-	s := scenarios.New("latecomer", func(w *sim.World) scenarios.Setup {
+	s := runner.New("latecomer", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return &latecomer{} })
-		retry := func(c *scenarios.Client) {
+		retry := func(c *runner.Client) {
 			c.Each(func(int) {
 				for range 200 {
 					c.Call(server, ask{}, time.Second)
@@ -56,7 +57,7 @@ func TestOperationBeginsWhenItIsAccepted(t *testing.T) {
 				}
 			})
 		}
-		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 1, Client: retry}}
+		return runner.Setup{Workload: runner.Workload{Clients: 1, Operations: 1, Client: retry}}
 	})
 	failed := failWithoutFaults(t, s)
 	if failed.Counts.Events < 12 {
@@ -103,24 +104,24 @@ func (p *player) Receive(_ sim.NodeID, m sim.Message) {
 }
 
 // rally fails only after the faults, unless the operation of its client is deleted.
-func rally() *scenarios.Scenario {
-	return scenarios.New("rally", func(w *sim.World) scenarios.Setup {
+func rally() *runner.Scenario {
+	return runner.New("rally", func(w *sim.World) runner.Setup {
 		for _, name := range []string{"a", "b"} {
 			w.AddNode(name, func() sim.Node { return &player{} })
 		}
-		client := func(c *scenarios.Client) {
+		client := func(c *runner.Client) {
 			c.Each(func(int) { c.Send(1, hush{}) })
 			c.AwaitHeal()
 			c.Send(1, ball{})
 			c.Sleep(time.Second)
 		}
-		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Operations: 1, Client: client}}
+		return runner.Setup{Workload: runner.Workload{Clients: 1, Operations: 1, Client: client}}
 	})
 }
 
 func TestStepsAfterTheListBecomeAPartOfIt(t *testing.T) {
 	failed := failWithoutFaults(t, rally())
-	if failed.Simulated < friend.Of(failed).Span() {
+	if failed.Simulated < failed.Span() {
 		t.Fatalf("the run fails at %v, before the faults have ended", failed.Simulated)
 	}
 	var got []string
@@ -134,12 +135,12 @@ func TestStepsAfterTheListBecomeAPartOfIt(t *testing.T) {
 }
 
 func TestNotingTheTailKeepsTheRun(t *testing.T) {
-	runWith := func(notesTail bool) *scenarios.Result {
+	runWith := func(notesTail bool) *runner.Result {
 		trial := &steplist.Trial{Extent: steplist.WholeRun, NotesTail: notesTail}
-		return run(t, builtin.Raft(), scenarios.Config{Mixed: true, Plan: faults.Plan{}, Steps: &steplist.List{Trial: trial}})
+		return run(t, bundled.Raft(), runner.Config{Mixed: true, Plan: faults.Plan{}, Steps: &steplist.List{Trial: trial}})
 	}
 	plain, noted := runWith(false), runWith(true)
-	tail := friend.Of(noted.World).Taken()
+	tail := conduct.Of(noted.World).Taken()
 	if plain.Hash != noted.Hash || len(tail) == 0 || !tail[0].InTail {
 		t.Errorf("the hashes are %v and %v, and the tail has %d steps", plain.Hash, noted.Hash, len(tail))
 	}
@@ -147,19 +148,19 @@ func TestNotingTheTailKeepsTheRun(t *testing.T) {
 
 // On the way to this list, a run takes other steps than it was given, and those don't fail as a list.
 func TestListIsPlayedBeforeItIsKept(t *testing.T) {
-	config := scenarios.Config{
+	config := runner.Config{
 		Seed: 30, Mixed: true, Mistake: "raft.staleLeaderRead",
-		Parameters: scenarios.Values{"nodes": "3", "tuning": "fixed"},
+		Parameters: runner.Values{"nodes": "3", "tuning": "fixed"},
 	}
-	shrunk, err := shrinker.Shrink{Scenario: builtin.Raft()}.Run(t.Context(), config)
+	shrunk, err := shrinker.Shrink{Scenario: bundled.Raft()}.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
-	listed := friend.Of(shrunk.Result).Listed()
+	listed := shrunk.Result.Listed()
 	if listed.Config.Steps == nil {
-		t.Fatalf("there is no list, because %s", friend.Of(listed).Unlisted())
+		t.Fatalf("there is no list, because %s", listed.Unlisted())
 	}
-	taken := friend.Of(listed.World).Taken()
+	taken := conduct.Of(listed.World).Taken()
 	if !slices.EqualFunc(listed.Config.Steps.Steps, taken, func(s steplist.Step, t steplist.Taken) bool { return s.ID == t.ID }) {
 		t.Errorf("the list is %+v, and its run takes %+v", listed.Config.Steps.Steps, taken)
 	}
@@ -167,8 +168,8 @@ func TestListIsPlayedBeforeItIsKept(t *testing.T) {
 
 func TestListHasALateStartBesideOtherCrashes(t *testing.T) {
 	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "kafka-kip101" })
-	s := scenarios.New("kafka", flaws.All[i].Flawed)
-	found, err := explore.Hunt{Scenario: s, Config: scenarios.Config{Mixed: true}, From: 7_000_009, Seeds: 1}.Run(t.Context())
+	s := scenarios.New("kafka", flaws.All[i].Flawed).Inner()
+	found, err := explore.Hunt{Scenario: s, Config: runner.Config{Mixed: true}, From: 7_000_009, Seeds: 1}.Run(t.Context())
 	if err != nil || len(found.Failures) == 0 {
 		t.Fatalf("the seed does not fail: %v", err)
 	}
@@ -180,13 +181,13 @@ func TestListHasALateStartBesideOtherCrashes(t *testing.T) {
 	if len(plan) < 2 || plan[0].At != 0 {
 		t.Fatalf("the plan has no late start beside another crash:\n%v", plan)
 	}
-	if friend.Of(shrunk.Result).Listed().Config.Steps == nil {
+	if shrunk.Result.Listed().Config.Steps == nil {
 		t.Errorf("there is no list for\n%v", plan)
 	}
 }
 
 func TestFailureWithACrashOfTheTestHasAList(t *testing.T) {
-	s := scenarios.New("crashed", func(w *sim.World) scenarios.Setup {
+	s := runner.New("crashed", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return &latecomer{} })
 		bystander := w.AddNode("bystander", func() sim.Node { return &latecomer{} })
 		w.At(time.Second, func() { w.Crash(bystander) })
@@ -194,7 +195,7 @@ func TestFailureWithACrashOfTheTestHasAList(t *testing.T) {
 			p.Sleep(lateInSpan + time.Millisecond)
 			p.Call(server, ask{}, time.Second)
 		})
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	list(t, s, failWithoutFaults(t, s)) // which fails the test if there is none
 }

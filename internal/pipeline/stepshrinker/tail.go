@@ -4,10 +4,10 @@ import (
 	"math"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // When its list has ended, a run goes on by itself. The report prints that tail too, up to the violation. So a list that
@@ -19,8 +19,8 @@ type playback struct {
 	tail  []steplist.Taken // afterwards, up to the violation; only with [steplist.Trial.NotesTail]
 }
 
-func playbackOf(r *scenarios.Result) playback {
-	all := friend.Of(r.World).Taken()
+func playbackOf(r *runner.Result) playback {
+	all := conduct.Of(r.World).Taken()
 	listEnd := slices.IndexFunc(all, func(t steplist.Taken) bool { return t.InTail })
 	if listEnd < 0 {
 		return playback{taken: all}

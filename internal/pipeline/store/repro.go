@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -25,7 +25,7 @@ type Repro struct {
 	Violation       *checkers.Violation `json:"violation"` // nil for a run without violation
 	TraceHash       sim.Hash            `json:"traceHash"`
 	Versions        Versions            `json:"versions"`
-	Stated          scenarios.Values    `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
+	Stated          runner.Values       `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
 	Nodes           []string            `json:"nodes,omitempty"`  // their names, from node 1 on; nil for a bundled scenario, and before version 6
 	Draws           []Draw              `json:"draws,omitempty"`  // with which rapid has made the world, or nil
 	Search          json.RawMessage     `json:"search,omitempty"` // measurements that some older files have; only written back
@@ -56,8 +56,8 @@ type Versions struct {
 }
 
 // NewRepro returns the repro of a run, and of its partner if it has one.
-func NewRepro(r *scenarios.Result) *Repro {
-	pair := friend.Of(r)
+func NewRepro(r *runner.Result) *Repro {
+	pair := r
 	listed := listedRunOf(pair.Listed())
 	r = pair.Planned()
 	repro := &Repro{Version: ReproVersion, RunSpec: runspec.Of(r.Scenario, r.Config), TraceHash: r.Hash,
@@ -70,7 +70,7 @@ func NewRepro(r *scenarios.Result) *Repro {
 		listed.Only = r.Config.Steps != nil
 		repro.Listed, repro.Steps = listed, nil
 	}
-	if repro.Mistake == "" || r.World.HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
+	if repro.Mistake == "" || host.Of(r.World).HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
 	if !pair.General() { // the code of a bundled scenario is not the user's to change
@@ -84,20 +84,20 @@ func NewRepro(r *scenarios.Result) *Repro {
 }
 
 // VersionsOf returns the versions with which a run was made, without Sources, which take the go command.
-func VersionsOf(r *scenarios.Result) Versions {
+func VersionsOf(r *runner.Result) Versions {
 	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion, Platform: origin.PlatformOfNodes}
 	info, ok := debug.ReadBuildInfo()
-	if ok && (r.World.HasMachines() || len(friend.Of(r.World).Children().Builds()) > 0) {
+	if ok && (host.Of(r.World).HasMachines() || len(host.Of(r.World).Children().Builds()) > 0) {
 		modules := make([]string, len(info.Deps))
 		for i, m := range info.Deps {
 			modules[i] = m.Path + "@" + m.Version
 		}
 		v.Modules = strings.Join(modules, " ")
 		v.Platform = origin.Platform()
-		v.Programs = friend.Of(r.World).Children().Builds()
+		v.Programs = host.Of(r.World).Children().Builds()
 	}
 	for _, id := range r.World.Servers() {
-		database := friend.Of(r.World).Database(int(id))
+		database := host.Of(r.World).Database(int(id))
 		if database != nil {
 			v.Postgres = database.Version()
 		}
@@ -153,7 +153,7 @@ func CodeVersion() string {
 }
 
 // Config returns the configuration of the run.
-func (r *Repro) Config() scenarios.Config {
+func (r *Repro) Config() runner.Config {
 	config := r.RunSpec.Config()
 	if config.Plan == nil {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
@@ -168,7 +168,7 @@ func (r *Repro) Config() scenarios.Config {
 }
 
 // Reported returns the configuration of the run that a report tells: that of the list of steps, if there is one.
-func (r *Repro) Reported() scenarios.Config {
+func (r *Repro) Reported() runner.Config {
 	if r.Listed == nil {
 		return r.Config()
 	}

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -27,7 +27,7 @@ type ListedRun struct {
 }
 
 // listedRunOf describes a run that follows a list. For any other it returns nil.
-func listedRunOf(r *scenarios.Result) *ListedRun {
+func listedRunOf(r *runner.Result) *ListedRun {
 	if r.Config.Steps == nil {
 		return nil
 	}
@@ -36,12 +36,12 @@ func listedRunOf(r *scenarios.Result) *ListedRun {
 }
 
 // addKinds gives the steps the kinds that their envelopes have had in the run of the list. L may be nil.
-func (l *ListedRun) addKinds(r *scenarios.Result) {
+func (l *ListedRun) addKinds(r *runner.Result) {
 	if l == nil {
 		return
 	}
 	kinds := make(map[int]string)
-	for _, taken := range friend.Of(r.World).Taken() {
+	for _, taken := range conduct.Of(r.World).Taken() {
 		kinds[taken.ID] = taken.Inner
 	}
 	l.List = slices.Clone(l.List)
@@ -51,7 +51,7 @@ func (l *ListedRun) addKinds(r *scenarios.Result) {
 }
 
 // ApplyTo returns the run, given the configuration of the first.
-func (l *ListedRun) ApplyTo(c scenarios.Config) scenarios.Config {
+func (l *ListedRun) ApplyTo(c runner.Config) runner.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
 	c.Steps = &steplist.List{Steps: l.List, Without: l.Without}
 	return c

@@ -7,8 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -22,8 +21,8 @@ type anyInput struct {
 
 func newAnyInput(h *Options) (Search, error) { return anyInput{h, seeds{h.Config, h.From}}, nil }
 
-func (a anyInput) Generation() iter.Seq[scenarios.Config] {
-	return func(yield func(scenarios.Config) bool) {
+func (a anyInput) Generation() iter.Seq[runner.Config] {
+	return func(yield func(runner.Config) bool) {
 		for config := range a.seeds.Generation() {
 			if !yield(a.draw(config)) {
 				return
@@ -33,13 +32,13 @@ func (a anyInput) Generation() iter.Seq[scenarios.Config] {
 }
 
 // draw returns the configuration of one run.
-func (a anyInput) draw(config scenarios.Config) scenarios.Config {
+func (a anyInput) draw(config runner.Config) runner.Config {
 	for _, p := range a.hunt.Scenario.Parameters {
 		if p.Default == "" && p.OneOf == nil {
 			continue // a Setup decides this size, and nothing says which others its world can bear
 		}
 		value := anyValue(p, config.Seed)
-		if p.ID == "faults" && !friend.Of(a.hunt.Scenario).General() {
+		if p.ID == "faults" && !a.hunt.Scenario.General() {
 			value = cmp.Or(withoutRequests[value], value)
 		}
 		config = withDefault(a.hunt.Scenario, config, p.ID, value)
@@ -61,7 +60,7 @@ var withoutRequests = map[string]string{"recovery": "disk", "connection": "netwo
 
 // anyValue draws a value of a parameter. Values that make a run larger are at most eight
 // times the default, so that most runs are short.
-func anyValue(p scenarios.Parameter, seed uint64) string {
+func anyValue(p runner.Parameter, seed uint64) string {
 	const largest = 8
 	d := choice.NewStream(choice.Seed(seed), "any input", p.ID)
 	switch {

@@ -13,7 +13,7 @@ import (
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -62,8 +62,8 @@ var benignFaults = []faults.Fault{
 // end of a run either. They could make a difference only if a deviation at the
 // last moment made the run longer.
 type exhaustive struct {
-	scenario       *scenarios.Scenario
-	base           scenarios.Config
+	scenario       *runner.Scenario
+	base           runner.Config
 	reduced        []string // the parameters that the search has chosen, as NAME=VALUE
 	depth          int
 	domains        []string
@@ -116,15 +116,15 @@ func newExhaustive(h *Options) (Search, error) {
 	return x, nil
 }
 
-func (x *exhaustive) Generation() iter.Seq[scenarios.Config] {
+func (x *exhaustive) Generation() iter.Seq[runner.Config] {
 	if !x.started {
-		return slices.Values([]scenarios.Config{x.first()})
+		return slices.Values([]runner.Config{x.first()})
 	}
 	x.level, x.next, x.learned, x.partial = x.next, nil, 0, x.full
 	if len(x.level) == 0 {
 		return nil
 	}
-	return func(yield func(scenarios.Config) bool) {
+	return func(yield func(runner.Config) bool) {
 		for _, c := range x.level {
 			if !yield(x.config(c)) {
 				return
@@ -134,7 +134,7 @@ func (x *exhaustive) Generation() iter.Seq[scenarios.Config] {
 }
 
 // first returns the run of the first seed, with no faults but those of a given plan.
-func (x *exhaustive) first() scenarios.Config {
+func (x *exhaustive) first() runner.Config {
 	config := x.base
 	config.Plan = append(faults.Plan{}, config.Plan...) // never nil: that would draw a plan
 	config.Decisions = new(choicelog.Recorder)
@@ -142,7 +142,7 @@ func (x *exhaustive) first() scenarios.Config {
 }
 
 // config returns the run of a candidate.
-func (x *exhaustive) config(c candidate) scenarios.Config {
+func (x *exhaustive) config(c candidate) runner.Config {
 	config := x.base
 	config.Overrides, config.Plan = slices.Clone(x.base.Overrides), x.planWith(c.deviations)
 	for _, d := range c.deviations {

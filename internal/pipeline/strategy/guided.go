@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -19,7 +19,7 @@ const generationSize = 64
 // that nodes report (see [sim.Stated]). It keeps the runs that reached a new
 // state, and mutates them. A quarter of all runs are new seeds.
 type guided struct {
-	base scenarios.Config
+	base runner.Config
 	from uint64 // next new seed
 	draw *choice.Stream
 	seen map[uint64]struct{}
@@ -42,15 +42,15 @@ func newGuided(h *Options) (Search, error) {
 	return g, nil
 }
 
-func (g *guided) Generation() iter.Seq[scenarios.Config] {
-	configs := make([]scenarios.Config, generationSize)
+func (g *guided) Generation() iter.Seq[runner.Config] {
+	configs := make([]runner.Config, generationSize)
 	for i := range configs {
 		configs[i] = g.next()
 	}
 	return slices.Values(configs)
 }
 
-func (g *guided) next() scenarios.Config {
+func (g *guided) next() runner.Config {
 	config := g.base
 	if len(g.kept) == 0 || g.draw.N(4) == 0 {
 		config.Seed = g.from

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -17,7 +17,7 @@ const defaultChanges = 3
 // pct is probabilistic concurrency testing; see [choice.Mode]. It needs the
 // number of steps of a run, which it takes from a first, ordinary run.
 type pct struct {
-	base    scenarios.Config
+	base    runner.Config
 	from    uint64 // next seed
 	changes uint64
 	steps   uint64 // 0 before the first run
@@ -33,15 +33,15 @@ func newPCT(h *Options) (Search, error) {
 	return p, nil
 }
 
-func (p *pct) Generation() iter.Seq[scenarios.Config] {
+func (p *pct) Generation() iter.Seq[runner.Config] {
 	config := p.base
 	config.Seed = p.from
 	if p.steps == 0 {
-		return slices.Values([]scenarios.Config{config})
+		return slices.Values([]runner.Config{config})
 	}
 	config.Choices = choice.Mode{Changes: p.changes, Steps: p.steps}
 	if p.delays {
-		config.Plan = append(faults.Plan{scenarios.DelayAll}, config.Plan...)
+		config.Plan = append(faults.Plan{runner.DelayAll}, config.Plan...)
 	}
 	return seeds{config, p.from}.Generation()
 }

@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // replay is the strategy that runs a corpus.
@@ -23,12 +23,12 @@ func newReplay(h *Options) (Search, error) {
 	return &replay{corpus: h.Corpus}, nil
 }
 
-func (r *replay) Generation() iter.Seq[scenarios.Config] {
+func (r *replay) Generation() iter.Seq[runner.Config] {
 	if r.started {
 		return nil
 	}
 	r.started = true
-	return func(yield func(scenarios.Config) bool) {
+	return func(yield func(runner.Config) bool) {
 		for _, e := range r.corpus.Entries {
 			if !yield(e.Config()) {
 				return

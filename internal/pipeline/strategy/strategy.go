@@ -10,7 +10,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Strategy chooses the runs of a hunt.
@@ -26,7 +26,7 @@ type Search interface {
 	// Generation returns runs that can be chosen before the outcome of any of
 	// them is known. The sequence may be infinite. After Learn has been called
 	// for all of them, Generation is called again; nil ends the hunt.
-	Generation() iter.Seq[scenarios.Config]
+	Generation() iter.Seq[runner.Config]
 	// Learn is called with the outcome of each run, in the order of the runs.
 	Learn(o *executor.Outcome)
 	// Figures describes the state of the search.
@@ -75,8 +75,8 @@ func All() []Strategy {
 
 // Options are what a strategy knows of its hunt.
 type Options struct {
-	Scenario *scenarios.Scenario
-	Config   scenarios.Config // of every run; the strategy sets the rest, such as the seed
+	Scenario *runner.Scenario
+	Config   runner.Config    // of every run; the strategy sets the rest, such as the seed
 	From     uint64           // the first seed
 	Seeds    uint64           // the most runs that the hunt will make; 0 means no limit
 	Depth    int              // priority changes (pct), deviations (exhaustive) or passes (sweep); 0 means the default
@@ -89,7 +89,7 @@ func Start(id string, o Options) (Search, error) {
 	if id == "" {
 		return seeds{o.Config, o.From}, nil
 	}
-	unknown := &scenarios.UnknownError{What: "strategy", Name: id}
+	unknown := &runner.UnknownError{What: "strategy", Name: id}
 	for _, s := range All() {
 		if s.ID == id {
 			return s.start(&o)
@@ -107,12 +107,12 @@ func HasDepth(id string) bool { return slices.Contains([]string{"pct", "exhausti
 
 // seeds runs one seed after another.
 type seeds struct {
-	base scenarios.Config
+	base runner.Config
 	from uint64
 }
 
-func (s seeds) Generation() iter.Seq[scenarios.Config] {
-	return func(yield func(scenarios.Config) bool) {
+func (s seeds) Generation() iter.Seq[runner.Config] {
+	return func(yield func(runner.Config) bool) {
 		for config := s.base; ; s.from++ {
 			config.Seed = s.from
 			if !yield(config) {
@@ -146,7 +146,7 @@ func (overruled) conclude(bool) Conclusion {
 
 // withDefault sets a parameter unless the configuration sets it, the planted
 // mistake needs another value, or the scenario does not accept it.
-func withDefault(s *scenarios.Scenario, config scenarios.Config, parameter, value string) scenarios.Config {
+func withDefault(s *runner.Scenario, config runner.Config, parameter, value string) runner.Config {
 	if _, set := config.Parameters[parameter]; set {
 		return config
 	}

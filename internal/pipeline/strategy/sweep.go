@@ -15,7 +15,7 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -46,7 +46,7 @@ func (c *Coverage) String() string {
 // sweep makes the run of the first seed without faults, and then again with each fault at each of its places: see
 // [faults.Profile.Sweep]. All runs have that seed, so each is like the first until its fault begins.
 type sweep struct {
-	base   scenarios.Config
+	base   runner.Config
 	passes int
 
 	first  *executor.Outcome // nil until the first run has ended
@@ -67,11 +67,11 @@ func newSweep(h *Options) (Search, error) {
 	return s, nil
 }
 
-func (s *sweep) Generation() iter.Seq[scenarios.Config] {
+func (s *sweep) Generation() iter.Seq[runner.Config] {
 	config := s.base
 	if s.first == nil {
 		config.Sweep = s.passes
-		return slices.Values([]scenarios.Config{config})
+		return slices.Values([]runner.Config{config})
 	}
 	if s.chosen || s.first.Verdict != checkers.Holds {
 		return nil
@@ -80,7 +80,7 @@ func (s *sweep) Generation() iter.Seq[scenarios.Config] {
 	if s.first.Terms != nil { // otherwise the one seed would decide for all runs whether they rest, for example
 		config.Overrides = slices.Concat(s.first.Terms.Answers, config.Overrides)
 	}
-	return func(yield func(scenarios.Config) bool) {
+	return func(yield func(runner.Config) bool) {
 		for _, config.Plan = range slices.Concat(s.places...) {
 			if !yield(config) {
 				return

@@ -3,24 +3,24 @@ package triage
 import (
 	"context"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
 // counterfactual makes a run with which a report compares r. It goes where no search has been, and so may not end: all
 // such runs are made here, under the watchdog. Unless repairAfter is 0, the injected bug is taken out after that event.
-func counterfactual(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, config scenarios.Config,
-	repairAfter uint64) (*scenarios.Result, error) {
-	script := friend.Of(r.World).Surroundings().Script
+func counterfactual(ctx context.Context, s *runner.Scenario, r *runner.Result, config runner.Config,
+	repairAfter uint64) (*runner.Result, error) {
+	script := host.Of(r.World).Surroundings().Script
 	return executor.Executor{Scenario: s}.RunSteered(ctx, config, script, repairAfter)
 }
 
 // configOf returns the configuration that records a run again, and in which one thing can be changed.
-func configOf(r *scenarios.Result) scenarios.Config {
+func configOf(r *runner.Result) runner.Config {
 	config := r.Config
 	config.Plan = append(faults.Plan{}, r.Plan...) // never nil: that would draw a plan
 	config.LimitPlan, config.Record, config.Monitor, config.Decisions = false, true, nil, nil
@@ -31,15 +31,15 @@ func configOf(r *scenarios.Result) scenarios.Config {
 }
 
 // Page returns the page of a recorded run, which can compare that with runs without its injected bug.
-func Page(s *scenarios.Scenario, r *scenarios.Result, neighbors ...explain.Neighbor) page.Page {
-	repaired := func(ctx context.Context, after uint64) (*scenarios.Result, error) {
+func Page(s *runner.Scenario, r *runner.Result, neighbors ...explain.Neighbor) page.Page {
+	repaired := func(ctx context.Context, after uint64) (*runner.Result, error) {
 		config := configOf(r)
 		if after == 0 {
 			config.Mistake = ""
 		}
 		return counterfactual(ctx, s, r, config, after)
 	}
-	record := func(ctx context.Context, other *scenarios.Result) (*scenarios.Result, error) {
+	record := func(ctx context.Context, other *runner.Result) (*runner.Result, error) {
 		return counterfactual(ctx, s, r, configOf(other), 0)
 	}
 	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired, Record: record}

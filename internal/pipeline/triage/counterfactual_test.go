@@ -5,25 +5,25 @@ import (
 	"testing"
 
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
 func TestPageDoesNotWaitForAComparisonThatNeverEnds(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	s := &scenarios.Scenario{ID: "hangs", Mistakes: []mistake.Mistake{{ID: "bug"}}}
-	s.Build = func(w *sim.World, _ scenarios.Values, bug string) scenarios.Setup {
+	s := &runner.Scenario{ID: "hangs", Mistakes: []mistake.Mistake{{ID: "bug"}}}
+	s.Build = func(w *sim.World, _ runner.Values, bug string) runner.Setup {
 		if bug == "" {
 			interrupt()
 			//seedbed:allow this run is meant to be stuck
 			<-t.Context().Done()
 		}
 		w.Go("client", func(p *sim.Process) { p.Never("the bug acts", true) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	}
-	r, err := s.Run(ctx, scenarios.Config{Mistake: "bug", Record: true})
+	r, err := s.Run(ctx, runner.Config{Mistake: "bug", Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

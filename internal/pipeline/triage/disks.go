@@ -11,10 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/simdisk"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -23,7 +24,7 @@ import (
 //	SERVER/end/         its files at the end of the run
 //	SERVER/crash-1.5s/  its files as the crash at that time has left them
 //	SERVER/dump.sql     its database
-func WriteDisks(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, dir string) error {
+func WriteDisks(ctx context.Context, s *runner.Scenario, r *runner.Result, dir string) error {
 	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
 		return fmt.Errorf("%s is not empty: want a new directory", dir)
 	}
@@ -54,8 +55,8 @@ func WriteDisks(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result,
 	return all
 }
 
-func writeServer(root *os.Root, w *sim.World, id sim.NodeID) error {
-	remains := friend.Of(w).Remains(int(id))
+func writeServer(root *os.Root, w *engine.World, id sim.NodeID) error {
+	remains := host.Of(w).Remains(int(id))
 	server := fileName(w.Name(id))
 	if err := errors.Join(remains.Err, root.Mkdir(server, 0o777)); err != nil {
 		return err

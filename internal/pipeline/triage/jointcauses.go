@@ -7,13 +7,13 @@ import (
 
 	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // jointCauses returns neighbors for messages whose faults are needed together, although none of them is needed alone. One
 // heartbeat that arrives does not end a partition, for example. The known neighbors say which faults are needed alone.
-func (l listedRun) jointCauses(ctx context.Context, s *scenarios.Scenario, known []explain.Neighbor) (found []explain.Neighbor) {
+func (l listedRun) jointCauses(ctx context.Context, s *runner.Scenario, known []explain.Neighbor) (found []explain.Neighbor) {
 	const fewestLosses = 3 // of a link that counts as cut
 	w := l.result.World
 	mishaps := slices.DeleteFunc(slices.Clone(l.account.Mishaps), func(m steplist.Mishap) bool {
@@ -51,7 +51,7 @@ func isAnyKnown(mishaps []steplist.Mishap, known []explain.Neighbor) bool {
 }
 
 // passesWithout returns a neighbor in which several messages arrive in time, if that passes.
-func (l listedRun) passesWithout(ctx context.Context, s *scenarios.Scenario, what string, mishaps []steplist.Mishap) []explain.Neighbor {
+func (l listedRun) passesWithout(ctx context.Context, s *runner.Scenario, what string, mishaps []steplist.Mishap) []explain.Neighbor {
 	if len(mishaps) < 2 { // a single one has been tested
 		return nil
 	}
@@ -68,7 +68,7 @@ func (l listedRun) passesWithout(ctx context.Context, s *scenarios.Scenario, wha
 		steps = deliveredAtOnce(steps, m.Delivery)
 		sendings = append(sendings, m.Event)
 	}
-	neighbors := conduct(ctx, s, l.result, []Experiment{{what, mishaps[0].Event, l.with(steps)}})
+	neighbors := runExperiments(ctx, s, l.result, []Experiment{{what, mishaps[0].Event, l.with(steps)}})
 	if len(neighbors) == 0 || !neighbors[0].Passes() {
 		return nil
 	}

@@ -9,13 +9,13 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Keeper saves the failures of a hunt that keeps going as they are found, one of each symptom. Their triage may be hours
 // away, and a process that is killed before that leaves these files behind.
 type Keeper struct {
-	Scenario *scenarios.Scenario
+	Scenario *runner.Scenario
 	Path     func(*store.Repro) string // as in [Triage]
 
 	looked int                         // at so many failures of the hunt

@@ -7,10 +7,11 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -20,16 +21,16 @@ const mostMessages = 64
 
 // listNeighbors is [Neighbors] for a run that follows a list of steps. Most of the messages that a list leaves out or puts
 // off are merely not needed. So each is delivered in time once, and is a cause only if the run then passes.
-func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
+func listNeighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []explain.Neighbor {
 	ofFaults, ofMessages := Experiments(r)
-	neighbors := conduct(ctx, s, r, ofFaults)
+	neighbors := runExperiments(ctx, s, r, ofFaults)
 	l := newListedRun(r)
 	if len(ofFaults) == 0 {
 		ofMessages = append(ofMessages, l.withEachMessageInOrder()...)
 	}
 	ofMessages = ofMessages[:min(len(ofMessages), mostMessages)]
 	addPassing := func() {
-		for _, n := range conduct(ctx, s, r, ofMessages) {
+		for _, n := range runExperiments(ctx, s, r, ofMessages) {
 			if n.Passes() {
 				neighbors = append(neighbors, n)
 			}
@@ -59,21 +60,21 @@ func listNeighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Resu
 
 // A listedRun is a recorded run that has followed a list.
 type listedRun struct {
-	result  *scenarios.Result
-	base    scenarios.Config
+	result  *runner.Result
+	base    runner.Config
 	taken   []steplist.Taken
 	steps   []steplist.Step // see [steplist.Merge]
 	account *steplist.Account
 }
 
-func newListedRun(r *scenarios.Result) listedRun {
+func newListedRun(r *runner.Result) listedRun {
 	base := configOf(r)
 	base.Record = false // a trace costs much more than its run
-	engine := friend.Of(r.World)
-	return listedRun{r, base, engine.Taken(), steplist.Merge(r.Config.Steps.Steps, engine.Taken()), engine.Account()}
+	engine := r.World
+	return listedRun{r, base, conduct.Of(engine).Taken(), steplist.Merge(r.Config.Steps.Steps, conduct.Of(engine).Taken()), conduct.Of(engine).Account()}
 }
 
-func (l listedRun) with(steps []steplist.Step) scenarios.Config {
+func (l listedRun) with(steps []steplist.Step) runner.Config {
 	config := l.base
 	config.Steps = l.base.Steps.With(steps)
 	return config
@@ -90,7 +91,7 @@ func (l listedRun) withoutEachCrash() (all []Experiment) {
 			continue
 		}
 		nodes := []sim.NodeID{sim.NodeID(t.Node)}
-		entry := faults.Entry{At: t.Time.Round(time.Microsecond) - friend.Of(l.result).Origin(), Fault: faults.Crash{Nodes: nodes}}
+		entry := faults.Entry{At: t.Time.Round(time.Microsecond) - l.result.Origin(), Fault: faults.Crash{Nodes: nodes}}
 		if t.Do == steplist.Kill {
 			entry.Fault = faults.Kill{Nodes: nodes}
 		}
@@ -108,7 +109,7 @@ func (l listedRun) withoutPauses() (all []Experiment) {
 			continue
 		}
 		latest := slices.MaxFunc(late, func(a, b steplist.Taken) int {
-			return cmp.Compare(friend.Of(w).Fired(a.Event).Late, friend.Of(w).Fired(b.Event).Late)
+			return cmp.Compare(record.Of(w).Fired(a.Event).Late, record.Of(w).Fired(b.Event).Late)
 		})
 		config := l.with(l.steps)
 		config.Steps.Punctual = int(node)

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -39,18 +40,18 @@ func (n *watcher) tick() {
 func (n *watcher) Receive(sim.NodeID, sim.Message) { n.heard = n.env.Elapsed() }
 
 // watchersFailure returns the recorded list of a failure, and its story.
-func watchersFailure(t *testing.T, plan faults.Plan, own network.Condition) (*scenarios.Result, string) {
-	s := scenarios.New("watchers", func(w *sim.World) scenarios.Setup {
+func watchersFailure(t *testing.T, plan faults.Plan, own network.Condition) (*runner.Result, string) {
+	s := runner.New("watchers", func(w *sim.World) runner.Setup {
 		w.Network().Impose(own)
 		for _, name := range []string{"a", "b"} {
 			w.AddNode(name, func() sim.Node { return new(watcher) })
 		}
-		return scenarios.Setup{Faults: "crash"}
+		return runner.Setup{Faults: "crash"}
 	})
-	return listedStory(t, s, scenarios.Config{Plan: plan})
+	return listedStory(t, s, runner.Config{Plan: plan})
 }
 
-func listedStory(t *testing.T, s *scenarios.Scenario, config scenarios.Config) (*scenarios.Result, string) {
+func listedStory(t *testing.T, s *runner.Scenario, config runner.Config) (*runner.Result, string) {
 	failed, err := s.Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +89,7 @@ func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
 		t.Fatal(err)
 	}
 	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
-	_, story := listedStory(t, scenarios.New(name, flaw.Flawed), repro.Config())
+	_, story := listedStory(t, scenarios.New(name, flaw.Flawed).Inner(), repro.Config())
 	for _, want := range []string{"the network delays Put from client 1 to store", "[needed fault F1]", "set Setup.MaxDelay"} {
 		if !strings.Contains(story, want) {
 			t.Errorf("want %q in\n%s", want, story)

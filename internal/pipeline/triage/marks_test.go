@@ -7,25 +7,25 @@ import (
 
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
 // punctual has a server that must not be disturbed at the point which it reaches after a second.
-var punctual = scenarios.New("punctual", func(w *sim.World) scenarios.Setup {
+var punctual = runner.New("punctual", func(w *sim.World) runner.Setup {
 	w.Serve("a", func(p *sim.Process) {
 		p.Sleep(time.Second)
 		p.Point("halfway")
 		p.Sleep(time.Second)
 		p.Always("it is on time", w.Now() == 2*time.Second)
 	})
-	return scenarios.Setup{Done: func() bool { return w.Now() >= 5*time.Second }}
+	return runner.Setup{Done: func() bool { return w.Now() >= 5*time.Second }}
 })
 
 func explanationWith(t *testing.T, plan faults.Plan) *explain.Explanation {
 	t.Helper()
-	r, err := punctual.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	r, err := punctual.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

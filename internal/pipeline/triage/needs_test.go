@@ -10,6 +10,7 @@ import (
 	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -37,13 +38,13 @@ func (n *listener) Start(env sim.Env) {
 func (n *listener) Receive(sim.NodeID, sim.Message) { n.heard++ }
 
 func TestLossesThatAreOnlyNeededTogetherAreOneFault(t *testing.T) {
-	s := scenarios.New("listeners", func(w *sim.World) scenarios.Setup {
+	s := runner.New("listeners", func(w *sim.World) runner.Setup {
 		w.AddNode("a", func() sim.Node { return new(listener) })
 		w.AddNode("b", func() sim.Node { return new(listener) })
-		return scenarios.Setup{Faults: "network"}
+		return runner.Setup{Faults: "network"}
 	})
 	plan := faults.Plan{{Fault: faults.Steady{}}, {For: 2 * time.Second, Fault: faults.Isolate{Node: 2}}}
-	_, story := listedStory(t, s, scenarios.Config{Plan: plan})
+	_, story := listedStory(t, s, runner.Config{Plan: plan})
 	want := regexp.MustCompile(`^The failure needs this fault\. If it is removed, the test passes\.\n` +
 		`  F1  from 100ms to 500ms: a is cut off from b, and 5 messages are lost \(`)
 	if !want.MatchString(story) || !strings.Contains(story, "to b (lost)") || strings.Contains(story, "steady") {
@@ -53,17 +54,17 @@ func TestLossesThatAreOnlyNeededTogetherAreOneFault(t *testing.T) {
 
 func TestFaultsOfTheTestAreSaidToBeUntested(t *testing.T) {
 	for _, crashesBystander := range []bool{false, true} {
-		s := scenarios.New("listeners", func(w *sim.World) scenarios.Setup {
+		s := runner.New("listeners", func(w *sim.World) runner.Setup {
 			w.AddNode("a", func() sim.Node { return new(listener) })
 			w.AddNode("b", func() sim.Node { return new(listener) })
 			bystander := w.Serve("c", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 			if crashesBystander {
 				w.At(time.Millisecond, func() { w.Crash(bystander) })
 			}
-			return scenarios.Setup{Faults: "network"}
+			return runner.Setup{Faults: "network"}
 		})
 		plan := faults.Plan{{For: 2 * time.Second, Fault: faults.Isolate{Node: 2}}}
-		r, err := s.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+		r, err := s.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -108,15 +109,15 @@ func (n *relay) Receive(_ sim.NodeID, m sim.Message) {
 }
 
 func TestOvertakenMessageIsACause(t *testing.T) {
-	s := scenarios.New("relays", func(w *sim.World) scenarios.Setup {
+	s := runner.New("relays", func(w *sim.World) runner.Setup {
 		w.Network().Impose(network.Condition{Latency: new(network.Uniform(time.Millisecond, 9*time.Millisecond))})
 		for _, name := range []string{"a", "b", "c"} {
 			w.AddNode(name, func() sim.Node { return new(relay) })
 		}
-		return scenarios.Setup{Faults: "none"}
+		return runner.Setup{Faults: "none"}
 	})
 	for seed := range uint64(200) {
-		config := scenarios.Config{Seed: seed, Plan: faults.Plan{}}
+		config := runner.Config{Seed: seed, Plan: faults.Plan{}}
 		r, err := s.Run(t.Context(), config)
 		if err != nil {
 			t.Fatal(err)
@@ -135,9 +136,9 @@ func TestOvertakenMessageIsACause(t *testing.T) {
 
 func TestLossesToSeveralPeersAreTestedTogether(t *testing.T) {
 	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "threepc-timeout" })
-	s := scenarios.New("threepc", flaws.All[i].Flawed)
+	s := scenarios.New("threepc", flaws.All[i].Flawed).Inner()
 	plan := faults.Plan{{For: time.Second, Fault: faults.Loss{Rate: choice.Always, Kinds: []string{"PreCommit", "Outcome"}}}}
-	_, story := listedStory(t, s, scenarios.Config{Plan: plan})
+	_, story := listedStory(t, s, runner.Config{Plan: plan})
 	if !strings.Contains(story, "the network loses PreCommit from coordinator to a and b") {
 		t.Errorf("got\n%s", story)
 	}

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -23,12 +23,12 @@ const fewEffects = 8
 type Experiment struct {
 	Without string // see [explain.Neighbor]
 	Event   uint64 // likewise
-	Config  scenarios.Config
+	Config  runner.Config
 }
 
 // Experiments returns one for each fault of a recorded run. For a list of steps, it also returns one for each message that
 // is lost, late or duplicated.
-func Experiments(r *scenarios.Result) (ofFaults, ofMessages []Experiment) {
+func Experiments(r *runner.Result) (ofFaults, ofMessages []Experiment) {
 	if r.Config.Steps == nil {
 		return withoutEachFault(r, configOf(r)), nil
 	}
@@ -38,26 +38,26 @@ func Experiments(r *scenarios.Result) (ofFaults, ofMessages []Experiment) {
 
 // Neighbors repeats a failing run without each of its effects, and returns the recorded runs. A run with many effects is
 // repeated without all of a sort. There are none if no configuration describes the run.
-func Neighbors(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) []explain.Neighbor {
+func Neighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []explain.Neighbor {
 	if r.Verdict != checkers.Violated || r.Config.Source != nil || r.World.Trace() == nil {
 		return nil
 	}
 	if r.Config.Steps != nil {
 		return listNeighbors(ctx, s, r)
 	}
-	neighbors := conduct(ctx, s, r, experiments(r))
+	neighbors := runExperiments(ctx, s, r, experiments(r))
 	// Either of two faults may be enough. A run that passes is still needed, to tell causes from routine.
 	isControl := func(n explain.Neighbor) bool { return n.Passes() || len(n.Result.Plan) == 0 }
 	if len(explain.WithoutPacing(r.Plan)) > 1 && len(neighbors) > 0 && !slices.ContainsFunc(neighbors, isControl) {
-		neighbors = append(neighbors, conduct(ctx, s, r, withoutFaults(configOf(r)))...)
+		neighbors = append(neighbors, runExperiments(ctx, s, r, withoutFaults(configOf(r)))...)
 	}
 	return neighbors
 }
 
-func conduct(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, all []Experiment) []explain.Neighbor {
+func runExperiments(ctx context.Context, s *runner.Scenario, r *runner.Result, all []Experiment) []explain.Neighbor {
 	var neighbors []explain.Neighbor
 	for _, e := range all {
-		if ctx.Err() != nil || r.World.HasMachines() && executor.Blocked() != nil {
+		if ctx.Err() != nil || host.Of(r.World).HasMachines() && executor.Blocked() != nil {
 			break
 		}
 		result, err := counterfactual(ctx, s, r, e.Config, 0)
@@ -68,12 +68,12 @@ func conduct(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result, al
 	return neighbors
 }
 
-func withoutFaults(base scenarios.Config) []Experiment {
+func withoutFaults(base runner.Config) []Experiment {
 	base.Plan = faults.Plan{}
 	return []Experiment{{explain.AllFaults, 0, base}}
 }
 
-func experiments(r *scenarios.Result) []Experiment {
+func experiments(r *runner.Result) []Experiment {
 	base := configOf(r)
 	all := withoutEachFault(r, base)
 	if len(all) > fewEffects {
@@ -95,10 +95,10 @@ func experiments(r *scenarios.Result) []Experiment {
 }
 
 // withoutEachFault has an experiment for each fault that begins before the violation, and for each node of a crash.
-func withoutEachFault(r *scenarios.Result, base scenarios.Config) (all []Experiment) {
+func withoutEachFault(r *runner.Result, base runner.Config) (all []Experiment) {
 	violatedAt := explain.ViolatedAt(r)
 	for i, entry := range base.Plan {
-		if friend.Of(r).Timed(entry).At > violatedAt || explain.IsPacing(entry) {
+		if r.Timed(entry).At > violatedAt || explain.IsPacing(entry) {
 			continue
 		}
 		crash, isCrash := entry.Fault.(faults.Crash)
@@ -134,7 +134,7 @@ func isChance(key choice.Key) bool {
 }
 
 // withoutChoices gives some overrides the benign answer.
-func withoutChoices(config scenarios.Config, match func(choice.Key) bool) scenarios.Config {
+func withoutChoices(config runner.Config, match func(choice.Key) bool) runner.Config {
 	config.Overrides = slices.Clone(config.Overrides)
 	for i := range config.Overrides {
 		if match(config.Overrides[i].Key) {
@@ -145,7 +145,7 @@ func withoutChoices(config scenarios.Config, match func(choice.Key) bool) scenar
 }
 
 // withoutFirstOperation is for a run in which nothing goes wrong but the code.
-func withoutFirstOperation(base scenarios.Config) []Experiment {
+func withoutFirstOperation(base runner.Config) []Experiment {
 	for _, o := range base.Overrides {
 		client, ok := runspec.ClientOf(o.Key)
 		if ok && o.Value != 0 {

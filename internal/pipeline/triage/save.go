@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Save writes the repro file of a run, and returns its path. If it can't, the error has the content of the file, so that
 // the failure is not lost.
-func Save(r *scenarios.Result, pathOf func(*store.Repro) string) (string, error) {
+func Save(r *runner.Result, pathOf func(*store.Repro) string) (string, error) {
 	repro := store.NewRepro(r)
 	path := pathOf(repro)
 	saveErr := repro.SaveAs(path)
@@ -36,13 +36,13 @@ func In(dir string) func(*store.Repro) string {
 // A draft is the repro file of a failure that is being shrunk. It always has the smallest run so far, so a process that
 // is killed leaves that behind.
 type draft struct {
-	found  *scenarios.Result
+	found  *runner.Result
 	pathOf func(*store.Repro) string
 	path   string // "" unless the draft has created a file
 }
 
 // replace saves a run in place of the one before. An error is left to the last save, which reports it.
-func (d *draft) replace(smaller *scenarios.Result) {
+func (d *draft) replace(smaller *runner.Result) {
 	// A run from a worker process has no world, of which a file needs only the versions.
 	r := *smaller
 	r.Scenario, r.World = d.found.Scenario, d.found.World

@@ -9,11 +9,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Triage says what is done with a failure.
@@ -31,7 +30,7 @@ type Triage struct {
 
 // A Failure is a run that has failed.
 type Failure struct {
-	Config scenarios.Config
+	Config runner.Config
 
 	// Repeated is its outcome if the executor has repeated it already, and otherwise nil.
 	Repeated *executor.Outcome
@@ -45,11 +44,11 @@ type Failure struct {
 
 // A Case is a failure that is ready to be reported.
 type Case struct {
-	Seed    uint64            // with which it was found
-	Result  *scenarios.Result // the smallest run that has it
-	Shrunk  *shrinker.Shrunk  // nil with [Triage.Unshrunk]
-	Path    string            // of its repro file; "" if there is none
-	SaveErr error             // why that could not be written, with the text that it would have had
+	Seed    uint64           // with which it was found
+	Result  *runner.Result   // the smallest run that has it
+	Shrunk  *shrinker.Shrunk // nil with [Triage.Unshrunk]
+	Path    string           // of its repro file; "" if there is none
+	SaveErr error            // why that could not be written, with the text that it would have had
 }
 
 // Run returns the case of a failure. The error wraps [shrinker.ErrNothing] if the run does not fail again. When ctx ends,
@@ -93,7 +92,7 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 
 // reproduce returns a second run of the failure, and the real time that it took. A failure that does not repeat can't
 // be shrunk, and the report has to say so.
-func (t Triage) reproduce(ctx context.Context, f Failure) (*scenarios.Result, time.Duration, error) {
+func (t Triage) reproduce(ctx context.Context, f Failure) (*runner.Result, time.Duration, error) {
 	if f.Repeated == nil {
 		began := time.Now()
 		result, err := executor.Repeat(ctx, t.Shrink.Scenario, f.Config)
@@ -120,13 +119,13 @@ func (t Triage) beforeDeadline(ctx context.Context, took time.Duration) (context
 
 // Record returns the run that the report of a failure tells, with its trace: that of its list of steps, if it has one.
 // The run is made again unless it has a trace. If the code is not deterministic, that is another run.
-func Record(ctx context.Context, s *scenarios.Scenario, r *scenarios.Result) (*scenarios.Result, error) {
+func Record(ctx context.Context, s *runner.Scenario, r *runner.Result) (*runner.Result, error) {
 	return RecordWith(ctx, executor.Executor{Scenario: s}, r)
 }
 
 // RecordWith is [Record] with the settings of an executor.
-func RecordWith(ctx context.Context, runs executor.Executor, r *scenarios.Result) (*scenarios.Result, error) {
-	planned, told := friend.Of(r).Planned(), friend.Of(r).Listed()
+func RecordWith(ctx context.Context, runs executor.Executor, r *runner.Result) (*runner.Result, error) {
+	planned, told := r.Planned(), r.Listed()
 	if told.World.Trace() != nil {
 		return told, nil
 	}
@@ -137,9 +136,9 @@ func RecordWith(ctx context.Context, runs executor.Executor, r *scenarios.Result
 		return nil, err
 	}
 	if told != planned {
-		friend.Of(planned).Pair(recorded)
+		planned.Pair(recorded)
 	}
-	friend.Of(recorded).SetUnlisted(friend.Of(told).Unlisted())
+	recorded.SetUnlisted(told.Unlisted())
 	return recorded, nil
 }
 

@@ -15,8 +15,8 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -30,7 +30,7 @@ type (
 )
 
 // forgetful is a world whose server acknowledges the value "b" without a sync.
-var forgetful = scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
+var forgetful = runner.New("forgetful", func(w *sim.World) runner.Setup {
 	server := w.Serve("server", func(p *sim.Process) {
 		file, err := p.Disk().Open("../data")
 		if err != nil {
@@ -60,7 +60,7 @@ var forgetful = scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
 			}
 		}
 	})
-	return scenarios.Setup{}
+	return runner.Setup{}
 })
 
 type bystander struct{}
@@ -77,9 +77,9 @@ func crashes(times ...time.Duration) (plan faults.Plan) {
 	return plan
 }
 
-func record(t *testing.T, plan faults.Plan) *scenarios.Result {
+func record(t *testing.T, plan faults.Plan) *runner.Result {
 	t.Helper()
-	r, err := forgetful.Run(t.Context(), scenarios.Config{Plan: plan, Record: true})
+	r, err := forgetful.Run(t.Context(), runner.Config{Plan: plan, Record: true})
 	if err != nil || r.Verdict != checkers.Violated {
 		t.Fatal(r, err)
 	}
@@ -133,7 +133,7 @@ func TestTheSmallestRunSoFarAlwaysHasAFile(t *testing.T) {
 			t.Errorf("the file with %d faults is another run: %v", len(repro.Plan), err)
 		}
 	}}}
-	c, err := how.Run(t.Context(), triage.Failure{Config: scenarios.Config{Plan: crashes(100, 200, 300, 400, 500, 2500)}})
+	c, err := how.Run(t.Context(), triage.Failure{Config: runner.Config{Plan: crashes(100, 200, 300, 400, 500, 2500)}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -187,7 +187,7 @@ func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
 		},
 	}
 	for name, add := range servers {
-		s := scenarios.New(name, func(w *sim.World) scenarios.Setup {
+		s := runner.New(name, func(w *sim.World) runner.Setup {
 			server := add(w)
 			w.Disk(server).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 10 * time.Millisecond}})
 			w.CrashAt(5*time.Millisecond, server)
@@ -196,9 +196,9 @@ func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
 				p.Sleep(time.Second)
 				p.Never("the server is down", !w.Up(server))
 			})
-			return scenarios.Setup{Faults: "calm"}
+			return runner.Setup{Faults: "calm"}
 		})
-		r, err := s.Run(t.Context(), scenarios.Config{Record: true})
+		r, err := s.Run(t.Context(), runner.Config{Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -210,7 +210,7 @@ func TestCrashDuringASyncIsNotToldAsAMissingSync(t *testing.T) {
 }
 
 func TestStoryHasALateMessageThatLooksLikeAllOthers(t *testing.T) {
-	s := scenarios.New("gossip", func(w *sim.World) scenarios.Setup {
+	s := runner.New("gossip", func(w *sim.World) runner.Setup {
 		replica := w.Serve("replica", func(p *sim.Process) {
 			value := ""
 			for {
@@ -231,10 +231,10 @@ func TestStoryHasALateMessageThatLooksLikeAllOthers(t *testing.T) {
 			p.Send(replica, Get{})
 			p.Sleep(time.Second)
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	slow := faults.Entry{At: 200 * time.Millisecond, For: time.Millisecond, Fault: faults.Latency{Model: network.Constant(time.Second)}}
-	r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{slow}, Record: true, Choices: choice.Mode{Benign: true}})
+	r, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{slow}, Record: true, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/simnet"
@@ -59,7 +59,7 @@ func (t *actionTeller) text(a *steps.Action) string {
 	case steps.UsesDisk:
 		return node + " " + cmp.Or(t.calls(a.Disk), "opens "+a.Disk[0].File)
 	case steps.Prints:
-		if a.Text == friend.ProgramEnded {
+		if a.Text == host.ProgramEnded {
 			return node + " exits: exit status 0"
 		}
 		return node + " logs: " + t.cutter.Cut(redact.Text(withoutTime(a.Text)), statementWidth)
@@ -175,7 +175,7 @@ func (r *run) cargoOf(a *steps.Action) string {
 func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
 	cutter := selection.Cutter{Focus: focusOf(r)}
 	text := "`" + cutter.CutSQL(redact.Text(sql), valueWidth) + "`"
-	if friend.Of(r.result.World).Database(int(sender)) != nil {
+	if host.Of(r.result.World).Database(int(sender)) != nil {
 		return "the answer to " + text
 	}
 	return text
@@ -183,11 +183,11 @@ func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
 
 // lostIn names what a node does not receive in the event of a reset. It returns "" if only its size is known.
 func (fr *frame) lostIn(reset *sim.TraceEvent) string {
-	world := friend.Of(fr.result.World)
+	world := fr.result.World
 	if reset.Cause == 0 {
 		return ""
 	}
-	carried := world.Requests().CarriedBy(reset.Cause)
+	carried := host.Of(world).Requests().CarriedBy(reset.Cause)
 	if carried != nil {
 		return fr.cargoOf(&steps.Action{Carried: carried})
 	}

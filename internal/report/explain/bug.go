@@ -9,15 +9,15 @@ import (
 
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
 // Suspects returns the steps of a recorded run in which an injected bug may have acted, in order, by the events with
 // which they took effect.
-func Suspects(r *scenarios.Result) (events []uint64) {
+func Suspects(r *runner.Result) (events []uint64) {
 	for _, s := range newNodeRun(newRun(r)).stepsSince(0) {
 		events = append(events, s.Order)
 	}
@@ -35,7 +35,7 @@ func (n *nodeRun) stepsSince(event uint64) []*steps.Step {
 // out before the last of its [Suspects] at which that prevents the failure, and that is the first step. If its messages
 // don't show the bug, a second step may follow, in which the same node handles the same type of event otherwise because
 // of it.
-func BugLines(failing, repaired *scenarios.Result, suspect uint64) []Line {
+func BugLines(failing, repaired *runner.Result, suspect uint64) []Line {
 	n, other := newNodeRun(newRun(failing)), newNodeRun(newRun(repaired))
 	since := n.stepsSince(suspect)
 	first, later := since[0], since[1:]
@@ -128,7 +128,7 @@ func (n *nodeRun) counterpart(other *nodeRun, s *steps.Step) *steps.Step {
 // Instead returns what the correct code does otherwise than a failing run: in place of the [BugLines], of which there
 // may be none, and for the clients. If neither differs, it returns the step at which the runs part. No single step
 // misses an objective, so for such a failure it compares the figures of the runs.
-func Instead(failing, correct *scenarios.Result, bug []Line) []Line {
+func Instead(failing, correct *runner.Result, bug []Line) []Line {
 	if failing.Violations[0].Checker == "objectives" {
 		return otherFigures(failing, correct)
 	}
@@ -154,7 +154,7 @@ func Instead(failing, correct *scenarios.Result, bug []Line) []Line {
 }
 
 // otherFigures returns a line with the figures of a correct run's sections that differ from those of a failing one.
-func otherFigures(failing, correct *scenarios.Result) []Line {
+func otherFigures(failing, correct *runner.Result) []Line {
 	failed := make(map[string]string)
 	for _, section := range Sections(failing) {
 		for _, f := range section.Figures {

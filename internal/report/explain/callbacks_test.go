@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -31,13 +31,13 @@ func (d *decider) decide() {
 
 func (*decider) Receive(sim.NodeID, sim.Message) {}
 
-func deciderWorld(decided func(w *sim.World)) func(w *sim.World) scenarios.Setup {
-	return func(w *sim.World) scenarios.Setup {
+func deciderWorld(decided func(w *sim.World)) func(w *sim.World) runner.Setup {
+	return func(w *sim.World) runner.Setup {
 		d := new(decider)
 		d.send = func(to sim.NodeID) { d.env.Send(to, Next{}) }
 		d.hooks.decided = func(int, ...sim.NodeID) { decided(w) }
 		w.AddNode("a", func() sim.Node { return d })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	}
 }
 
@@ -47,10 +47,10 @@ func TestStepHasItsCallsOfTheTest(t *testing.T) {
 }
 
 func TestWatchedCallbackPanicsWithItsOwnStack(t *testing.T) {
-	s := scenarios.New("decider", deciderWorld(func(*sim.World) { panic("decided") }))
+	s := runner.New("decider", deciderWorld(func(*sim.World) { panic("decided") }))
 	var messages []string
 	for _, record := range []bool{false, true} {
-		r, err := s.Run(t.Context(), scenarios.Config{Plan: faults.Plan{}, Record: record})
+		r, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}, Record: record})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,12 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -20,7 +19,7 @@ import (
 // Cause says in one line why a recorded run has failed, if the trace shows more than its violation says: an overload,
 // a server that can't start, an error that recurs while clients wait, or a new version. Otherwise it returns "".
 // All but the first need a neighbor that passes, and that lacks what is blamed.
-func Cause(r *scenarios.Result, neighbors ...Neighbor) string {
+func Cause(r *runner.Result, neighbors ...Neighbor) string {
 	c := causeOf(r, neighbors)
 	if c.lastWords != "" {
 		return c.text + ": " + c.lastWords
@@ -30,7 +29,7 @@ func Cause(r *scenarios.Result, neighbors ...Neighbor) string {
 
 // Lead returns the lines that follow the violation in the report of a failure: the [Cause] without what the steps
 // say, and the figures of an overload. It returns "" if there are none.
-func Lead(r *scenarios.Result, neighbors ...Neighbor) string {
+func Lead(r *runner.Result, neighbors ...Neighbor) string {
 	var lines []string
 	c := causeOf(r, neighbors)
 	if c.text != "" && r.Violations[0].Kind != "a program keeps exiting" {
@@ -51,7 +50,7 @@ type cause struct {
 	lastWords string // of a server that exits
 }
 
-func causeOf(result *scenarios.Result, neighbors []Neighbor) cause {
+func causeOf(result *runner.Result, neighbors []Neighbor) cause {
 	if len(result.Violations) == 0 || result.World.Trace() == nil {
 		return cause{}
 	}
@@ -107,7 +106,7 @@ func (c controls) lackOutput(life *steps.Life, line *sim.TraceEvent) bool {
 // changedVersions says which programs have started with another version, if the run has no other kind of fault.
 func changedVersions(r *run, lives []*steps.Life, passing controls) cause {
 	other := func(e faults.Entry) bool {
-		e = friend.Of(r.result).Timed(e)
+		e = r.result.Timed(e)
 		return e.At <= r.to && !slices.Contains([]string{"upgrade", "rollback"}, faults.KindOf(e.Fault))
 	}
 	var changes []string

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/simdisk"
@@ -68,7 +68,7 @@ func lossOfNode(r *run, restart *sim.TraceEvent, call *simdisk.Operation) select
 }
 
 func (r *run) diskOperation(e *sim.TraceEvent) *simdisk.Operation {
-	return friend.Of(r.result.World).DiskOperation(e.ID)
+	return record.Of(r.result.World).DiskOperation(e.ID)
 }
 
 // joinReplacement makes one operation of the last ones, if they are those of a successful storage.ReplaceFile.

@@ -2,13 +2,13 @@ package explain
 
 import (
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // Evidence returns the trace events in which the operations of the counterexample
 // begin and end. There are none if the violation has no counterexample.
-func Evidence(r *scenarios.Result) []uint64 {
+func Evidence(r *runner.Result) []uint64 {
 	c := newRun(r).counterexample()
 	if c == nil {
 		return nil
@@ -29,7 +29,7 @@ func Evidence(r *scenarios.Result) []uint64 {
 
 // Undelivered returns the sendings of the messages that a list of steps has left out, and that its story marks as lost.
 // The trace has no event for such a loss, or has it long after the sending.
-func Undelivered(r *scenarios.Result) (sendings []uint64) {
+func Undelivered(r *runner.Result) (sendings []uint64) {
 	if r.Config.Steps == nil {
 		return nil
 	}

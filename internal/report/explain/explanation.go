@@ -3,7 +3,7 @@ package explain
 import (
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // An Explanation describes how a run came to its violation.
@@ -79,7 +79,7 @@ type Field struct {
 
 // Run explains a recorded run. With neighbors, it also says which faults and choices are causes, and what differs without
 // them. Without a recording, the explanation is only the violation.
-func Run(result *scenarios.Result, neighbors ...Neighbor) *Explanation {
+func Run(result *runner.Result, neighbors ...Neighbor) *Explanation {
 	r := newRun(result)
 	r.needed = r.neededMessages(neighbors)
 	var e *Explanation

@@ -11,11 +11,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -24,13 +24,13 @@ var rewrite = flag.Bool("rewrite", false, "write the explanations in testdata ag
 // repros has a failing run of each planted mistake.
 const repros = "../../search/explore/testdata/repros"
 
-func replay(t *testing.T, mistake string) *scenarios.Result {
+func replay(t *testing.T, mistake string) *runner.Result {
 	t.Helper()
 	repro, err := store.OpenRepro(filepath.Join(repros, mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func TestExplanationsInTestdata(t *testing.T) {
 }
 
 func TestExplanationOfEachMistakeNamesViolationAndFault(t *testing.T) {
-	for _, scenario := range builtin.All() {
+	for _, scenario := range bundled.All() {
 		for _, mistake := range scenario.Mistakes {
 			t.Run(mistake.ID, func(t *testing.T) {
 				t.Parallel()
@@ -113,7 +113,7 @@ func checkLines(t *testing.T, e *explain.Explanation) {
 
 // namesFault reports whether the text names a fault of the plan that began before
 // the violation, if there is one.
-func namesFault(text string, r *scenarios.Result, violatedAt time.Duration) bool {
+func namesFault(text string, r *runner.Result, violatedAt time.Duration) bool {
 	begun := false
 	for _, e := range r.Plan {
 		if e.At >= violatedAt {

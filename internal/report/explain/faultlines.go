@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -51,7 +51,7 @@ func (fr *frame) addEffects() {
 		text := fr.effectText(e)
 		switch {
 		case text == "" || e.At > fr.to || fr.lineOf[e.ID] != nil:
-		case text == previous, e.Name == friend.Stale && times[text] > 0: // several machines may be stuck in turns
+		case text == previous, e.Name == host.Stale && times[text] > 0: // several machines may be stuck in turns
 			times[text]++
 			l := latest[text]
 			l.Text = fmt.Sprintf("%s (%s, until %v)", text, prose.Count(times[text], "time"), e.At.Round(time.Microsecond))
@@ -86,7 +86,7 @@ func (fr *frame) effectText(e *sim.TraceEvent) string {
 	case e.Name == "reset" && fr.lostIn(e) != "":
 		sender := fr.name(fr.event(e.Cause).Node)
 		return fmt.Sprintf("%s does not receive %s from %s: their connection is reset", fr.name(e.Node), fr.lostIn(e), sender)
-	case slices.Contains(pointed, e.Name), e.Name == friend.Stale:
+	case slices.Contains(pointed, e.Name), e.Name == host.Stale:
 		return fr.name(e.Node) + " " + e.Detail
 	case e.Name == "buggify" && isService(fr.run): // a node has it in the step of its handler
 		return fmt.Sprintf("%s gets the fault that it offers: %q", fr.name(e.Node), e.Detail)

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/record"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -63,7 +63,7 @@ func faultsOf(r *run) []*fault {
 
 func newFault(r *run, began *sim.TraceEvent) *fault {
 	f := &fault{began: began, at: began.At, after: began.ID}
-	injection := friend.Of(r.result.World).Injection(began.ID)
+	injection := record.Of(r.result.World).Injection(began.ID)
 	f.entry, _ = injection.Entry.(faults.Entry)
 	if injection.Aim != "" && injection.At <= r.to {
 		f.at, f.after, f.aim = injection.At, injection.After, injection.Aim
@@ -135,7 +135,7 @@ func (f *fault) effectsAmong(r *run, events []*sim.TraceEvent) (effects []*sim.T
 }
 
 // healOf returns the event in which the faults end. It is zero if they do not.
-func healOf(r *scenarios.Result) sim.TraceEvent {
+func healOf(r *runner.Result) sim.TraceEvent {
 	trace := r.World.Trace()
 	if trace == nil {
 		return sim.TraceEvent{}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -88,7 +88,7 @@ func (fr *frame) roomForPauses() int {
 
 // actionLines has what a test that runs its world by itself has done.
 func (fr *frame) actionLines() (lines []*faultLine) {
-	for _, action := range friend.Of(fr.result.World).TestActions() {
+	for _, action := range record.Of(fr.result.World).TestActions() {
 		if action.At <= fr.to && (fr.detected == nil || action.After < fr.detected.ID) {
 			lines = append(lines, &faultLine{Line: Line{At: action.At, Text: action.Text}, after: action.After})
 		}

@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +20,7 @@ const (
 
 // InShort returns the short form of a long explanation of a run, and "" for any other. As on a page, it keeps the faults and
 // what the nodes decide. Its steps have the numbers that they have in the whole story.
-func (e *Explanation) InShort(result *scenarios.Result) string {
+func (e *Explanation) InShort(result *runner.Result) string {
 	r := newRun(result)
 	isLong := slices.ContainsFunc(e.Lines, func(l Line) bool { return l.Step > longStory })
 	if !isLong || isService(r) || r.violation == nil {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -14,7 +14,7 @@ import (
 func TestShortFormKeepsTheLastDecisionsOfALongStory(t *testing.T) {
 	// Two nodes pass a message back and forth, and one logs each that it receives.
 	inShort := func(rounds int) string {
-		run := recordedRun(t, faults.Plan{}, func(w *sim.World) scenarios.Setup {
+		run := recordedRun(t, faults.Plan{}, func(w *sim.World) runner.Setup {
 			round := 0
 			addMember(w, "a", member{
 				start: func(m *member) { m.env.Send(2, Next{}) },
@@ -28,7 +28,7 @@ func TestShortFormKeepsTheLastDecisionsOfALongStory(t *testing.T) {
 				},
 			})
 			addMember(w, "b", member{receive: func(m *member, from sim.NodeID, _ sim.Message) { m.env.Send(from, Next{}) }})
-			return scenarios.Setup{Span: time.Minute}
+			return runner.Setup{Span: time.Minute}
 		})
 		return explain.Run(run).InShort(run)
 	}

@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
@@ -48,21 +48,21 @@ type (
 )
 
 // explained runs the simulation that build defines, and explains it.
-func explained(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) string {
+func explained(t *testing.T, plan faults.Plan, build func(w *sim.World) runner.Setup) string {
 	t.Helper()
 	return explain.Run(recordedRun(t, plan, build)).String()
 }
 
-func recordedRun(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) *scenarios.Result {
+func recordedRun(t *testing.T, plan faults.Plan, build func(w *sim.World) runner.Setup) *runner.Result {
 	t.Helper()
-	s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+	s := &runner.Scenario{ID: "made", Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 		w.Network().SetLatency(network.Constant(time.Millisecond))
 		return build(w)
 	}}
 	if plan == nil {
 		plan = faults.Plan{}
 	}
-	r, err := s.Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+	r, err := s.Run(t.Context(), runner.Config{Record: true, Plan: plan})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func voter() sim.Node {
 }
 
 func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", candidate(2))
 		w.AddNode("node 2", func() sim.Node {
 			return &server{receive: func(_ sim.Env, _ sim.NodeID, m sim.Message) {
@@ -119,7 +119,7 @@ func TestPanicIsExplainedFromTheTimerThatLedToIt(t *testing.T) {
 				}
 			}}
 		})
-		return scenarios.Setup{Span: 2 * time.Second}
+		return runner.Setup{Span: 2 * time.Second}
 	})
 	expectParts(t, got,
 		`node 1 fires a timer from the function candidate: logs “starts an election”; sends Ask{Round:3} to node 2`,
@@ -136,7 +136,7 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 		{At: 700 * time.Millisecond, For: 100 * time.Millisecond, Fault: faults.Loss{Rate: 1}},
 		{At: 3 * time.Second, Fault: faults.Isolate{Node: 1}},
 	}
-	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+	got := explained(t, plan, func(w *sim.World) runner.Setup {
 		boots := 0
 		for _, name := range []string{"node 1", "node 2"} {
 			w.AddNode(name, func() sim.Node { return &server{} })
@@ -154,7 +154,7 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 			}}
 		})
 		w.At(2*time.Second, func() { w.Violate("test", "deadline", "it took too long") })
-		return scenarios.Setup{Span: 5 * time.Second}
+		return runner.Setup{Span: 5 * time.Second}
 	})
 	expectParts(t, got,
 		`  2      100ms    node 1 crashes`,
@@ -170,7 +170,7 @@ func TestCrashesHaltsAndPauses(t *testing.T) {
 
 // A client reads from a server that has lost its write.
 func TestOperationsOfCounterexample(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		id := w.AddNode("server", func() sim.Node {
 			return &server{
 				start:   func(env sim.Env) { env.Role("primary of view 1") },
@@ -188,7 +188,7 @@ func TestOperationsOfCounterexample(t *testing.T) {
 			}
 		})
 		register, _ := models.Find("register")
-		return scenarios.Setup{Span: time.Second,
+		return runner.Setup{Span: time.Second,
 			Check: func() (checkers.Verdict, []checkers.Violation) {
 				result := checkers.Linearizable(t.Context(), w.History(), register, 0)
 				return result.Verdict, result.Violations()
@@ -205,7 +205,7 @@ func TestOperationsOfCounterexample(t *testing.T) {
 
 // A check of one's own can have a counterexample too.
 func TestCounterexampleWithoutReasonIsExplainedByItsMessage(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		id := w.AddNode("server", func() sim.Node {
 			return &server{receive: func(env sim.Env, from sim.NodeID, _ sim.Message) { env.Send(from, 7) }}
 		})
@@ -217,7 +217,7 @@ func TestCounterexampleWithoutReasonIsExplainedByItsMessage(t *testing.T) {
 				op.OK(answer)
 			})
 		}
-		return scenarios.Setup{Span: 5 * time.Second, Check: func() (checkers.Verdict, []checkers.Violation) {
+		return runner.Setup{Span: 5 * time.Second, Check: func() (checkers.Verdict, []checkers.Violation) {
 			both := w.History().Operations()
 			return checkers.Violated, []checkers.Violation{{
 				Checker: "tickets", Message: "both got 7", Counterexample: &checkers.Counterexample{Operations: both, Unexplained: both[1]},
@@ -231,7 +231,7 @@ func TestCounterexampleWithoutReasonIsExplainedByItsMessage(t *testing.T) {
 }
 
 func TestOperationWithoutAnswer(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		answers := []history.Output{{}, {Value: "1", Found: true}, {Value: "2", Found: true}}
 		id := w.AddNode("node 1", func() sim.Node {
 			return &server{receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
@@ -250,7 +250,7 @@ func TestOperationWithoutAnswer(t *testing.T) {
 			}
 		})
 		register, _ := models.Find("register")
-		return scenarios.Setup{Span: time.Second,
+		return runner.Setup{Span: time.Second,
 			Check: func() (checkers.Verdict, []checkers.Violation) {
 				result := checkers.Linearizable(t.Context(), w.History(), register, 0)
 				return result.Verdict, result.Violations()
@@ -262,11 +262,11 @@ func TestOperationWithoutAnswer(t *testing.T) {
 }
 
 func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
-	s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+	s := &runner.Scenario{ID: "made", Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 		w.At(time.Second, func() { w.Violate("test", "", "it took too long") })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	}}
-	r, err := s.Run(t.Context(), scenarios.Config{})
+	r, err := s.Run(t.Context(), runner.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -274,12 +274,12 @@ func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
 }
 
 func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
-	raft, _ := builtin.Find("raft")
+	raft, _ := bundled.Find("raft")
 	violated := 0
 	for seed := range slow.Or[uint64](20, 60) {
 		mistake := raft.Mistakes[seed%uint64(len(raft.Mistakes))].ID
 		parameters := map[string]string{"faults": "chaos", "membership": "yes", "nodes": "9", "clients": "12", "bound": "10s"}
-		r, err := raft.Run(t.Context(), scenarios.Config{Seed: seed, Record: true, Mistake: mistake, Parameters: parameters})
+		r, err := raft.Run(t.Context(), runner.Config{Seed: seed, Record: true, Mistake: mistake, Parameters: parameters})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -296,7 +296,7 @@ func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
 // A broken lock server grants the lock to clients 1 and 3, and refuses client 2. The
 // explanation shows how both got it.
 func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		id := w.AddNode("node 1", func() sim.Node {
 			granted := []bool{true, false, true}
 			return &server{receive: func(env sim.Env, from sim.NodeID, _ sim.Message) {
@@ -314,7 +314,7 @@ func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
 				}
 			})
 		}
-		return scenarios.Setup{Span: 5 * time.Second}
+		return runner.Setup{Span: 5 * time.Second}
 	})
 	for _, want := range []string{
 		"     1.002s    client 1 receives Answer{Yes:true Round:0} from node 1\n",
@@ -331,7 +331,7 @@ func TestFailedAssertionOfClientNamesOtherClients(t *testing.T) {
 // Clients record their requests as operations. Client 1 asked first for the lock, and got it
 // last: client 2 has it, although its later messages say something else.
 func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		id := w.AddNode("node 1", func() sim.Node {
 			return &server{receive: func(env sim.Env, from sim.NodeID, m sim.Message) {
 				if m == "status" {
@@ -355,7 +355,7 @@ func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
 				_, _ = p.Call(id, "status", time.Second)
 			})
 		}
-		return scenarios.Setup{Span: 5 * time.Second}
+		return runner.Setup{Span: 5 * time.Second}
 	})
 	expectParts(t, got,
 		`102ms    client 2 receives "granted" from node 1: completes "lock" -> "granted"`)
@@ -363,7 +363,7 @@ func TestFailedAssertionOfClientNamesOperationsOfOtherClients(t *testing.T) {
 
 func TestUnplannedFaults(t *testing.T) {
 	run := func(build func(w *sim.World)) []string {
-		s := &scenarios.Scenario{ID: "made", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		s := &runner.Scenario{ID: "made", Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 			for _, name := range []string{"node 1", "node 2"} {
 				w.AddNode(name, func() sim.Node {
 					return &server{start: func(env sim.Env) { env.After(time.Second, func() { env.Send(3-env.ID(), Ask{}) }) }}
@@ -371,10 +371,10 @@ func TestUnplannedFaults(t *testing.T) {
 			}
 			build(w)
 			w.At(4*time.Second, func() { w.Violate("test", "", "failed") })
-			return scenarios.Setup{Span: 5 * time.Second}
+			return runner.Setup{Span: 5 * time.Second}
 		}}
 		plan := faults.Plan{{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{2}}}}
-		r, err := s.Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+		r, err := s.Run(t.Context(), runner.Config{Record: true, Plan: plan})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 )
 
@@ -41,7 +42,7 @@ type errand struct {
 
 // measureLoad finds requests and retries in a trace. Of two nodes, the one that sends first is the caller. A request
 // is a retry if its sender has already sent one of that type to that pool for the same operation or incoming request.
-func measureLoad(w *sim.World) *load {
+func measureLoad(w *engine.World) *load {
 	type link struct{ from, to sim.NodeID }
 	var (
 		l       = new(load)
@@ -89,7 +90,7 @@ func measureLoad(w *sim.World) *load {
 }
 
 // addPools groups the servers, and returns the pool of each.
-func (l *load) addPools(w *sim.World) map[sim.NodeID]*pool {
+func (l *load) addPools(w *engine.World) map[sim.NodeID]*pool {
 	byName, byServer := make(map[string]*pool), make(map[sim.NodeID]*pool)
 	for _, id := range w.Servers() {
 		name := strings.TrimRight(strings.TrimRight(w.Name(id), "0123456789"), " -_")

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/sim"
 )
 
@@ -36,7 +36,7 @@ func (r *run) neededMessages(neighbors []Neighbor) map[uint64]bool {
 	return needed
 }
 
-func (r *run) listedMishaps() []steplist.Mishap { return friend.Of(r.result.World).Account().Mishaps }
+func (r *run) listedMishaps() []steplist.Mishap { return conduct.Of(r.result.World).Account().Mishaps }
 
 // mishapOf returns what a list has done to a message. One that is merely overtaken by others counts as delayed.
 func (r *run) mishapOf(event uint64) string {

@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -27,9 +27,9 @@ type Messages struct {
 }
 
 // MessagesOf returns the messages of a recorded run.
-func MessagesOf(r *scenarios.Result) *Messages {
+func MessagesOf(r *runner.Result) *Messages {
 	w := r.World
-	m := &Messages{recording: friend.Of(w).Sketches(), opened: make(map[uint64]*sketch.Value)}
+	m := &Messages{recording: record.Of(w).Sketches, opened: make(map[uint64]*sketch.Value)}
 	if w.Trace() == nil {
 		return m
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -167,7 +167,7 @@ func (fr *frame) needText(n Neighbor, e *sim.TraceEvent, l *Line) string {
 	case sim.SendEvent:
 		return at + oneLine(n.Without)
 	case sim.TimerEvent:
-		late := friend.Of(fr.result.World).Fired(e.ID).Late
+		late := record.Of(fr.result.World).Fired(e.ID).Late
 		return fmt.Sprintf("until %v: %s is paused, so its timer fires %v late", moment(l.At), fr.name(e.Node), moment(late))
 	}
 	told := e
@@ -206,6 +206,6 @@ func (fr *frame) outageText(e *sim.TraceEvent, aim string) string {
 
 // entryOf returns the entry of a plan that began in an event, or zero.
 func (fr *frame) entryOf(event uint64) faults.Entry {
-	entry, _ := friend.Of(fr.result.World).Injection(event).Entry.(faults.Entry)
+	entry, _ := record.Of(fr.result.World).Injection(event).Entry.(faults.Entry)
 	return entry
 }

@@ -4,14 +4,14 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Neighbor is a recorded run that differs from a failing one in a single effect, such as one crash or one lost
 // message. If it does not fail in the same way, that effect is a cause.
 type Neighbor struct {
 	Without string // the effect, as words that can follow "without"
-	Result  *scenarios.Result
+	Result  *runner.Result
 
 	// Event is the event of the failing run that it is about: the beginning of a fault, a crash, or the sending of a
 	// message. It is 0 if there is no single one.
@@ -38,11 +38,11 @@ func (n Neighbor) events() []uint64 { return append([]uint64{n.Event}, n.Others.
 func (n Neighbor) Passes() bool { return n.Result.Verdict == checkers.Holds }
 
 // IsCauseOf reports whether the effect that the neighbor lacks is a cause of a failure: it passes, or fails in another way.
-func (n Neighbor) IsCauseOf(failed *scenarios.Result) bool {
+func (n Neighbor) IsCauseOf(failed *runner.Result) bool {
 	return n.Passes() || n.Result.Verdict == checkers.Violated && !n.Result.Violations[0].SameKind(&failed.Violations[0])
 }
 
-func outcomeOf(r *run, neighbor *scenarios.Result) string {
+func outcomeOf(r *run, neighbor *runner.Result) string {
 	switch {
 	case neighbor.Verdict == checkers.Holds:
 		return passes

@@ -8,11 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -43,13 +44,13 @@ type nodeRun struct {
 func newNodeRun(r *run) *nodeRun {
 	w := r.result.World
 	n := &nodeRun{
-		run: r, Run: steps.Handlers(w), calls: steps.CallsOf(w), recording: friend.Of(w).Sketches(),
+		run: r, Run: steps.Handlers(w), calls: steps.CallsOf(w), recording: record.Of(w).Sketches,
 		end: uint64(len(r.events)), numbers: make(map[*steps.Step]int),
 		messages: MessagesOf(r.result), printer: new(sketch.Printer),
 	}
-	n.listEnd, _ = friend.Of(w).ListEnd()
+	n.listEnd, _ = conduct.Of(w).ListEnd()
 	if r.result.Config.Steps != nil {
-		n.account = *friend.Of(w).Account()
+		n.account = *conduct.Of(w).Account()
 	}
 	n.withheld = make(map[uint64]bool)
 	for _, m := range n.account.Mishaps {
@@ -96,7 +97,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	run := selection.Nodes{
 		Steps: n.untilViolation(), ListEnd: n.listEnd, Free: n.account.Freedoms, Cited: n.citedSteps(), Stall: n.stall(),
 		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
-		Whole: friend.Of(r.result).Driven() && !overloaded, Wordy: wordy, Partial: n.recording.Partial,
+		Whole: r.result.Driven() && !overloaded, Wordy: wordy, Partial: n.recording.Partial,
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
@@ -144,7 +145,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	} else if r.violation != nil {
 		e.conclusions = slices.Concat(n.afterword(), n.stillPaused(), n.stillUnderWay(story.Steps), n.remedy(story.Steps))
 	}
-	why := friend.Of(r.result).Unlisted()
+	why := r.result.Unlisted()
 	if why != "" && !overloaded {
 		e.conclusions = append(e.conclusions, "Steps that don't matter could not be removed from this run, because "+why+".")
 	}

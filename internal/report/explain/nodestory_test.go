@@ -8,13 +8,14 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -76,21 +77,21 @@ func addMember(w *sim.World, name string, first member) {
 	})
 }
 
-func failAt(w *sim.World, at time.Duration) scenarios.Setup {
+func failAt(w *sim.World, at time.Duration) runner.Setup {
 	w.At(at, func() { w.Violate("test", "", "failed") })
-	return scenarios.Setup{Span: 2 * at}
+	return runner.Setup{Span: 2 * at}
 }
 
 // report returns the headline and the story of a run.
-func report(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) string {
+func report(t *testing.T, plan faults.Plan, build func(w *sim.World) runner.Setup) string {
 	t.Helper()
 	e := explain.Run(recordedRun(t, plan, build))
 	return e.Headline + "\n" + e.Story()
 }
 
 func TestReportHasStatesStepsAndChanges(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
-		log := scenarios.NewReplicas(w, "the log")
+	got := report(t, nil, func(w *sim.World) runner.Setup {
+		log := runner.NewReplicas(w, "the log")
 		addMember(w, "a", member{start: campaigns, receive: func(*member, sim.NodeID, sim.Message) { log.Applied("a", 1, "y") }})
 		addMember(w, "b", member{receive: func(m *member, from sim.NodeID, _ sim.Message) {
 			m.votes[from] = true
@@ -99,7 +100,7 @@ func TestReportHasStatesStepsAndChanges(t *testing.T) {
 			m.env.Send(from, Next{})
 		}})
 		addMember(w, "c", member{leader: 2})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectLines(t, got,
 		`replicas: in step 3: the log differs at position 1: a has "y", but b had "x" in step 2`,
@@ -119,7 +120,7 @@ func TestReportHasStatesStepsAndChanges(t *testing.T) {
 }
 
 func TestNamesAreInTheReportAndNumbersInTheTrace(t *testing.T) {
-	r := recordedRun(t, nil, func(w *sim.World) scenarios.Setup {
+	r := recordedRun(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "node 1", member{receive: func(m *member, from sim.NodeID, _ sim.Message) {
 			m.leader, m.votes[from] = from, true
 			m.env.Log("node %v hears %v", m.env.ID(), []sim.NodeID{from, 1})
@@ -130,7 +131,7 @@ func TestNamesAreInTheReportAndNumbersInTheTrace(t *testing.T) {
 			p.Invoke(Next{})
 			_, _ = p.Call(1, Next{}, time.Second)
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	e := explain.Run(r)
 	expectParts(t, e.Headline+"\n"+e.Story(), "always: in step 2: \"nobody calls\" does not hold at node 1\n", "begins Next{};",
@@ -145,7 +146,7 @@ func TestUnfinishedStepHasItsChanges(t *testing.T) {
 		"from a: halts":  func(env sim.Env) { env.Halt(errors.New("no")) },
 		"is interrupted by the crash that follows": func(env sim.Env) { env.Send(1, Next{}) },
 	} {
-		got := report(t, faults.Plan{{Fault: crash}}, func(w *sim.World) scenarios.Setup {
+		got := report(t, faults.Plan{{Fault: crash}}, func(w *sim.World) runner.Setup {
 			addMember(w, "a", member{start: campaigns})
 			addMember(w, "b", member{receive: func(m *member, _ sim.NodeID, _ sim.Message) {
 				m.beats = 7
@@ -163,7 +164,7 @@ const below = "\n                    "
 
 func TestRestartShowsWhatIsKeptAndLost(t *testing.T) {
 	plan := faults.Plan{{At: 1500 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
-	got := report(t, plan, func(w *sim.World) scenarios.Setup {
+	got := report(t, plan, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: campaigns})
 		addMember(w, "b", member{})
 		return failAt(w, 2*time.Second)
@@ -172,7 +173,7 @@ func TestRestartShowsWhatIsKeptAndLost(t *testing.T) {
 }
 
 func TestChangesByOthersAreNotThoseOfAStep(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		shared := new(durable)
 		addMember(w, "a", member{durable: shared, start: campaigns})
 		addMember(w, "b", member{durable: shared, receive: func(m *member, from sim.NodeID, _ sim.Message) { m.leader = from }})
@@ -189,20 +190,20 @@ type talkative struct{ member }
 func (*talkative) Status() string { return "fine" }
 
 func TestStatusDoesNotHideFields(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		w.AddNode("a", func() sim.Node { return &talkative{member{durable: new(durable), start: campaigns}} })
 		addMember(w, "b", member{})
 		w.AfterEach(func() {
 			a, up := w.Node(1).(*talkative)
 			w.Never("a leader", up && a.leader != 0)
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectParts(t, got, `never: in step 1: "a leader" happened`, "term 0 → 1, leader none → a", "status: fine")
 }
 
 func TestHeartbeatsAreFoldedButNotTheOddOne(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: (*member).beat})
 		addMember(w, "b", member{receive: func(m *member, _ sim.NodeID, _ sim.Message) {
 			m.beats++
@@ -220,7 +221,7 @@ func TestHeartbeatsAreFoldedButNotTheOddOne(t *testing.T) {
 
 func TestRequestsThatChangeSomethingAreOnlyCutFromLongRuns(t *testing.T) {
 	counting := func(requests int) *explain.Explanation {
-		return explain.Run(recordedRun(t, nil, func(w *sim.World) scenarios.Setup {
+		return explain.Run(recordedRun(t, nil, func(w *sim.World) runner.Setup {
 			addMember(w, "a", member{receive: func(m *member, _ sim.NodeID, _ sim.Message) { m.beats++ }})
 			w.Go("client", func(p *sim.Process) {
 				for range requests {
@@ -248,11 +249,11 @@ func TestLivenessNamesTheCoreIfFaultsLast(t *testing.T) {
 		length time.Duration
 		want   bool
 	}{{0, time.Hour, true}, {0, time.Millisecond, false}, {3, time.Hour, false}} {
-		got := report(t, faults.Plan{{For: test.length, Fault: apart}}, func(w *sim.World) scenarios.Setup {
+		got := report(t, faults.Plan{{For: test.length, Fault: apart}}, func(w *sim.World) runner.Setup {
 			for _, name := range []string{"a", "b", "c"} {
 				addMember(w, name, member{})
 			}
-			return scenarios.Setup{Core: test.core, Done: func() bool { return false }}
+			return runner.Setup{Core: test.core, Done: func() bool { return false }}
 		})
 		if strings.Contains(got, "sets Setup.Core to 3") != test.want {
 			t.Errorf("%+v:\n%s", test, got)
@@ -261,15 +262,15 @@ func TestLivenessNamesTheCoreIfFaultsLast(t *testing.T) {
 }
 
 func TestLivenessSaysWhatNodesKeepDoing(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: (*member).beat})
 		addMember(w, "b", member{})
-		return scenarios.Setup{Span: time.Second, Bound: time.Second, Done: func() bool { return false }}
+		return runner.Setup{Span: time.Second, Bound: time.Second, Done: func() bool { return false }}
 	})
 	expectParts(t, got, "Setup.Done returns false.\nAt the start", "a: 200 times since 10ms, most recently: fires timer beat: sends Ask{Round:0} to b\n",
 		"b: 200 times since 1ms, most recently: receives Ask{Round:0} from a, and does nothing\n")
 
-	got = report(t, nil, func(w *sim.World) scenarios.Setup {
+	got = report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{})
 		w.Go("alice", func(*sim.Process) {})
 		w.Go("bob", func(p *sim.Process) {
@@ -279,13 +280,13 @@ func TestLivenessSaysWhatNodesKeepDoing(t *testing.T) {
 				op.Unknown()
 			}
 		})
-		return scenarios.Setup{Span: time.Second, Bound: time.Second}
+		return runner.Setup{Span: time.Second, Bound: time.Second}
 	})
 	expectParts(t, got, "later bob still had not finished.", "bob: 200 times since 10ms, most recently: times out in Call: gives up on Next{}", "198 repetitions")
 }
 
 func TestMessageOfAMailboxIsToldWhenItIsTaken(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: campaigns})
 		w.Serve("b", func(p *sim.Process) {
 			p.Sleep(1500 * time.Millisecond)
@@ -304,7 +305,7 @@ func TestFaultsShowInTheStepsThatTheyHit(t *testing.T) {
 		"from a (a duplicate, sent in step 1)":    faults.Duplicate{Rate: choice.Always},
 		"from a (its clock reads 00:01:01.001)\n": faults.ClockJump{Node: 2, By: faults.Duration(time.Minute)},
 	} {
-		got := report(t, faults.Plan{{At: 500 * time.Millisecond, For: time.Second, Fault: fault}}, func(w *sim.World) scenarios.Setup {
+		got := report(t, faults.Plan{{At: 500 * time.Millisecond, For: time.Second, Fault: fault}}, func(w *sim.World) runner.Setup {
 			addMember(w, "a", member{start: campaigns})
 			addMember(w, "b", member{receive: func(m *member, _ sim.NodeID, _ sim.Message) { m.env.Now() }})
 			return failAt(w, 2*time.Second)
@@ -318,7 +319,7 @@ func TestCrashLoopThatLosesNothingIsFolded(t *testing.T) {
 	for i := range time.Duration(30) {
 		plan = append(plan, faults.Entry{At: (i + 1) * 10 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
 	}
-	got := report(t, plan, func(w *sim.World) scenarios.Setup {
+	got := report(t, plan, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{})
 		return failAt(w, time.Second)
 	})
@@ -334,7 +335,7 @@ type closed struct {
 func (c *closed) Status() string { return c.status() }
 
 func TestStatusIsTheStateOfANodeWithoutFields(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: campaigns})
 		mood := "calm"
 		upset := server{receive: func(sim.Env, sim.NodeID, sim.Message) { mood = "upset" }}
@@ -345,7 +346,7 @@ func TestStatusIsTheStateOfANodeWithoutFields(t *testing.T) {
 }
 
 func TestMessagesOfHTTPHaveTheirBodies(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		request := simhttp.Request{Method: "PUT", URL: "/x", Body: `{"n": 1, "password": "hunter2"}`}
 		addMember(w, "a", member{start: func(m *member) { m.env.Send(1, request) }})
 		return failAt(w, time.Second)
@@ -354,13 +355,13 @@ func TestMessagesOfHTTPHaveTheirBodies(t *testing.T) {
 }
 
 func TestWhatANodeLeavesForItselfIsAPartOfItsStep(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: campaigns})
 		addMember(w, "b", member{receive: func(m *member, from sim.NodeID, _ sim.Message) {
 			m.env.Always("it hears only others", from == 1)
 			m.env.After(0, m.campaign)
 		}})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectParts(t, got, "always: in step 2:", "  2     1.001s    b receives Elect{Who:a} from a\n"+
 		"        1.001s      b fires timer campaign: sends Elect{Who:b} to b"+below+"  term 0 → 1, leader none → b\n"+
@@ -369,9 +370,9 @@ func TestWhatANodeLeavesForItselfIsAPartOfItsStep(t *testing.T) {
 
 func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
 	r := replay(t, "delivery.commitFirst")
-	delivery, _ := builtin.Find("delivery")
+	delivery, _ := bundled.Find("delivery")
 	shrinker.Shrink{Scenario: delivery}.List(t.Context(), r)
-	config := friend.Of(r).Listed().Config
+	config := r.Listed().Config
 	config.Record = true
 	listed, err := delivery.Run(t.Context(), config)
 	if err != nil {
@@ -379,7 +380,7 @@ func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
 	}
 	e := explain.Run(listed)
 	checkLines(t, e)
-	end, _ := friend.Of(listed.World).ListEnd()
+	end, _ := conduct.Of(listed.World).ListEnd()
 	first := slices.IndexFunc(e.Lines, func(l explain.Line) bool { return l.Event > end })
 	e.Lines = e.Lines[first:]
 	afterList := e.String()
@@ -387,7 +388,7 @@ func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
 }
 
 func TestLongValueIsCutOnce(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		long := strings.Repeat("v", 100_000)
 		addMember(w, "a", member{start: func(m *member) {
 			m.env.Log("has %q", long)
@@ -402,10 +403,10 @@ func TestLongValueIsCutOnce(t *testing.T) {
 }
 
 func TestProgramWakesUpAndItsMessagesHaveTheirTypeOnce(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		w.DescribeWith(func(any) string { return `{"type":"Elect"}` })
 		addMember(w, "a", member{start: func(m *member) {
-			sketch.Attach(m.env, func(*sketch.Sketch) {})
+			narrate.Attach(m.env, func(*sketch.Sketch) {})
 			campaigns(m)
 		}})
 		addMember(w, "b", member{})

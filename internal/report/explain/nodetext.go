@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -102,7 +102,7 @@ func (n *nodeRun) trigger(s *steps.Step) string {
 		return node + " times out in " + s.Timer.Name
 	case "Sleep":
 		return node + " continues after a sleep"
-	case friend.WorkloadWait, friend.DiskWait, "":
+	case engine.WorkloadWait, engine.DiskWait, "":
 		return node + continues
 	}
 	return node + " fires timer " + s.Timer.Name
@@ -125,7 +125,7 @@ func (n *nodeRun) circumstances(s *steps.Step) (all []string) {
 		case origin > 0 && origin < n.numbers[s]-1:
 			all = append(all, fmt.Sprint("sent in step ", origin))
 		}
-	case s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait:
+	case s.Trigger == steps.OnTimer && s.Timer.Name != engine.WorkloadWait:
 		if origin > 0 && origin < n.numbers[s] {
 			all = append(all, fmt.Sprint("set in step ", origin))
 		}
@@ -140,7 +140,7 @@ func (n *nodeRun) circumstances(s *steps.Step) (all []string) {
 }
 
 func isLate(s *steps.Step) bool {
-	return s.Timer.Late >= time.Millisecond && s.Timer.Name != friend.WorkloadWait
+	return s.Timer.Late >= time.Millisecond && s.Timer.Name != engine.WorkloadWait
 }
 
 // delay returns how long the message of a step has taken.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -15,7 +15,7 @@ import (
 
 func TestRestartOfANodeShowsWhatItDestroys(t *testing.T) {
 	plan := faults.Plan{{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
-	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+	got := explained(t, plan, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", func() sim.Node {
 			return &server{start: func(env sim.Env) {
 				write := func(name string) {
@@ -34,14 +34,14 @@ func TestRestartOfANodeShowsWhatItDestroys(t *testing.T) {
 				env.After(time.Millisecond, func() { write("log") })
 			}}
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectParts(t, got, "removes log (destroying 4 bytes)")
 }
 
 func TestDeepJSONStaysAString(t *testing.T) {
 	deep := strings.Repeat(`{"a":`, 9000) + "1" + strings.Repeat("}", 9000)
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", func() sim.Node {
 			return &server{start: func(env sim.Env) {
 				env.Send(2, document{deep})
@@ -49,7 +49,7 @@ func TestDeepJSONStaysAString(t *testing.T) {
 			}}
 		})
 		w.AddNode("node 2", func() sim.Node { return new(keeper) })
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	if len(got) > 5000 || strings.Contains(got, "a.a.a") {
 		t.Errorf("the report has %d bytes, and begins with\n%.2000s", len(got), got)
@@ -93,10 +93,10 @@ func TestReportSaysWhatATornWriteHasLeft(t *testing.T) {
 			}
 			file.WriteAt([]byte(strings.Repeat("x", 3*sector)), 0)
 		}
-		result, err := scenarios.New("torn", func(w *sim.World) scenarios.Setup {
+		result, err := runner.New("torn", func(w *sim.World) runner.Setup {
 			w.AddNode("node 1", func() sim.Node { return &server{start: start} })
-			return scenarios.Setup{}
-		}).Run(t.Context(), scenarios.Config{Record: true, Plan: plan, Seed: seed})
+			return runner.Setup{}
+		}).Run(t.Context(), runner.Config{Record: true, Plan: plan, Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
@@ -29,7 +29,7 @@ type overload struct {
 
 // newOverload returns nil unless a recorded run has missed an objective, or has held and has servers that report their
 // queues.
-func newOverload(r *scenarios.Result) *overload {
+func newOverload(r *runner.Result) *overload {
 	trace, missed := r.World.Trace(), len(r.Violations) > 0 && r.Violations[0].Checker == "objectives"
 	if trace == nil || !missed && (r.Verdict != checkers.Holds || len(trace.Statuses) == 0) {
 		return nil
@@ -52,7 +52,7 @@ func newOverload(r *scenarios.Result) *overload {
 
 // choosePeriod chooses the time after the last fault or, if an objective was missed, the part of it in which operations
 // failed.
-func (o *overload) choosePeriod(r *scenarios.Result) {
+func (o *overload) choosePeriod(r *runner.Result) {
 	o.to = o.end
 	for _, e := range Episodes(r) {
 		if e.Kind != RoleEpisode && e.Ended != 0 && e.Ended < o.end {
@@ -217,7 +217,7 @@ func (o *overload) series(name string, tone chart.Tone, value func(from, to time
 
 // Sections returns charts of the load, the retries and the queue, if a recorded run has missed an objective, or has
 // held and has servers that report their queues.
-func Sections(r *scenarios.Result) []chart.Section {
+func Sections(r *runner.Result) []chart.Section {
 	o := newOverload(r)
 	if o == nil {
 		return nil

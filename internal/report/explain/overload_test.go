@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -22,9 +22,9 @@ func (s *deafServer) Receive(sim.NodeID, sim.Message) { s.waiting++ }
 func (s *deafServer) Status() string                  { return fmt.Sprint(s.waiting, " requests wait") }
 
 // The client begins an operation every 100 ms, and asks two replicas at once, for a number of times.
-func askedInVain(t *testing.T, tries int) *scenarios.Result {
+func askedInVain(t *testing.T, tries int) *runner.Result {
 	t.Helper()
-	r, err := scenarios.New("deaf", func(w *sim.World) scenarios.Setup {
+	r, err := runner.New("deaf", func(w *sim.World) runner.Setup {
 		w.Network().SetLatency(network.Constant(time.Millisecond))
 		a := w.AddNode("replica 1", func() sim.Node { return new(deafServer) })
 		b := w.AddNode("replica 2", func() sim.Node { return new(deafServer) })
@@ -47,10 +47,10 @@ func askedInVain(t *testing.T, tries int) *scenarios.Result {
 				op.Failed()
 			}
 		})
-		return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+		return runner.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.VerdictOf(checkers.Objectives(w.History(), checkers.Objective{PerMille: 500}))
 		}}
-	}).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{}})
+	}).Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,12 +118,12 @@ func TestFaultEndsWhenTheTimelineSays(t *testing.T) {
 		{At: 100 * time.Millisecond, For: 200 * time.Millisecond, Fault: faults.Isolate{Node: 1}},
 		{At: 900 * time.Millisecond, For: 200 * time.Millisecond, Fault: faults.Isolate{Node: 2}},
 	}
-	r, err := scenarios.New("short", func(w *sim.World) scenarios.Setup {
+	r, err := runner.New("short", func(w *sim.World) runner.Setup {
 		w.AddNode("a", func() sim.Node { return new(server) })
 		w.AddNode("b", func() sim.Node { return new(server) })
 		w.Go("client 1", func(p *sim.Process) { p.Sleep(2 * time.Second) })
-		return scenarios.Setup{Span: time.Second}
-	}).Run(t.Context(), scenarios.Config{Record: true, Plan: plan})
+		return runner.Setup{Span: time.Second}
+	}).Run(t.Context(), runner.Config{Record: true, Plan: plan})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -29,7 +29,7 @@ type (
 
 // Node 1 asks the leader before it answers. The leader first asks nodes 3 and 4.
 func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		var client sim.NodeID
 		receive := func(env sim.Env, from sim.NodeID, m sim.Message) {
 			switch m := m.(type) {
@@ -52,9 +52,9 @@ func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
 		w.AddNode("node 2", func() sim.Node { return &server{receive: receive} })
 		w.AddNode("node 3", voter)
 		w.AddNode("node 4", voter)
-		return scenarios.Setup{
-			Workload: scenarios.Workload{Store: scenarios.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
-			Check:    scenarios.Linearizable(w, "register"),
+		return runner.Setup{
+			Workload: runner.Workload{Store: runner.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    runner.Linearizable(w, "register"),
 		}
 	})
 	expectParts(t, got,
@@ -63,7 +63,7 @@ func TestWrongAnswerOfFollowerNamesAcknowledgementsOfLeader(t *testing.T) {
 }
 
 func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
-	got := explained(t, nil, func(w *sim.World) scenarios.Setup {
+	got := explained(t, nil, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", func() sim.Node {
 			return &server{
 				start: func(env sim.Env) { env.Role("leader") },
@@ -73,9 +73,9 @@ func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
 				},
 			}
 		})
-		return scenarios.Setup{
-			Workload: scenarios.Workload{Store: scenarios.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
-			Check:    scenarios.Linearizable(w, "register"),
+		return runner.Setup{
+			Workload: runner.Workload{Store: runner.Server(1, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    runner.Linearizable(w, "register"),
 		}
 	})
 	expectParts(t, got,
@@ -85,7 +85,7 @@ func TestAnswerComesBeforeLaterChangeOfRole(t *testing.T) {
 func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
 	crash := faults.Crash{Nodes: []sim.NodeID{1}}
 	plan := faults.Plan{{At: time.Second, For: time.Millisecond, Fault: crash}, {At: 2 * time.Second, For: time.Millisecond, Fault: crash}}
-	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+	got := explained(t, plan, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", func() sim.Node {
 			return &server{start: func(env sim.Env) {
 				if w.Now() > 2*time.Second {
@@ -93,7 +93,7 @@ func TestHaltsDoNotHideTheCrashBeforeThem(t *testing.T) {
 				}
 			}}
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectParts(t, got, "1s    node 1 crashes", "2s    node 1 crashes", "node 1 halts: damaged")
 }
@@ -103,7 +103,7 @@ func TestCrashNamesTornWrites(t *testing.T) {
 		{Fault: faults.PowerLoss{Tear: choice.Always}},
 		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
 	}
-	got := explained(t, plan, func(w *sim.World) scenarios.Setup {
+	got := explained(t, plan, func(w *sim.World) runner.Setup {
 		w.AddNode("node 1", func() sim.Node {
 			return &server{start: func(env sim.Env) {
 				if w.Now() > time.Second {
@@ -114,7 +114,7 @@ func TestCrashNamesTornWrites(t *testing.T) {
 				file.Write(make([]byte, 2000))
 			}}
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	expectParts(t, got,
 		`node 1 starts: creates log, syncs the directory, writes 2,000 bytes to log`,

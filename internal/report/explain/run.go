@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // A run has the facts about a recorded run that all parts of its explanation need. Nothing changes it.
 type run struct {
-	result    *scenarios.Result
+	result    *runner.Result
 	events    []sim.TraceEvent    // none if the run is not recorded
 	violation *checkers.Violation // nil if the run holds
 	detected  *sim.TraceEvent     // when the engine detected the violation; nil if a check after the run did
@@ -19,7 +19,7 @@ type run struct {
 	needed    map[uint64]bool     // see [run.neededMessages]
 }
 
-func newRun(result *scenarios.Result) *run {
+func newRun(result *runner.Result) *run {
 	r := &run{result: result, to: ViolatedAt(result)}
 	trace := result.World.Trace()
 	if trace != nil {
@@ -41,7 +41,7 @@ func newRun(result *scenarios.Result) *run {
 
 // ViolatedAt returns when the first violation of the run happened. Later events
 // cannot have caused it. If the run holds, it returns the end of the run.
-func ViolatedAt(r *scenarios.Result) time.Duration {
+func ViolatedAt(r *runner.Result) time.Duration {
 	if found := r.World.Violations(); len(found) > 0 {
 		return found[0].At
 	}

@@ -6,20 +6,20 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
 // isService reports whether a run is told by the requests of its clients, and not by the handlers of its nodes.
-func isService(r *run) bool { return r.result.World.HasMachines() }
+func isService(r *run) bool { return host.Of(r.result.World).HasMachines() }
 
-func serviceOf(result *scenarios.Result, until time.Duration) *steps.Service {
-	return steps.ReadService(result.World, friend.Of(result).Origin(), until)
+func serviceOf(result *runner.Result, until time.Duration) *steps.Service {
+	return steps.ReadService(result.World, result.Origin(), until)
 }
 
 // serviceStory tells a run with machines, programs or databases.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -130,7 +130,7 @@ func (o *outline) headline() string {
 		message = strings.Replace(message, o.detected.Detail, o.detectedMessage(), 1)
 	}
 	if o.stalled() {
-		message = cmp.Or(friend.Of(o.result.World).Sketches().Finding.Text, message)
+		message = cmp.Or(record.Of(o.result.World).Sketches.Finding.Text, message)
 	}
 	message = lastOutput.ReplaceAllString(message, "")
 	if !o.stalled() && !strings.Contains(message, o.violation.Kind) {

@@ -6,14 +6,13 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/sim/faults"
 )
 
 // stress returns a sentence for each kind of stress that the failure has, and that a correct system may not be made for. It
 // names the line of the Setup that would allow the failure.
 func (r *run) stress() (sentences []string) {
-	result := friend.Of(r.result)
+	result := r.result
 	for _, e := range r.result.Plan {
 		if e.Waits() > 0 {
 			sentences = append(sentences, "A fault waits for work in the background, if need be beyond the span.")

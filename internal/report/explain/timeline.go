@@ -3,7 +3,8 @@ package explain
 import (
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -34,7 +35,7 @@ const (
 
 // Episodes returns the episodes of a recorded run: first the faults, crashes and
 // pauses in the order in which they began, then the roles.
-func Episodes(r *scenarios.Result) []Episode {
+func Episodes(r *runner.Result) []Episode {
 	trace := r.World.Trace()
 	if trace == nil {
 		return nil
@@ -43,7 +44,7 @@ func Episodes(r *scenarios.Result) []Episode {
 	for i := range trace.Events {
 		t.add(&trace.Events[i])
 	}
-	for _, role := range trace.Roles() {
+	for _, role := range engine.Roles(trace) {
 		t.all = append(t.all, Episode{Kind: RoleEpisode, Node: role.Node, Text: role.Name, Began: role.Began, Ended: role.Ended, event: role.Event})
 	}
 	return t.all

@@ -7,14 +7,14 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
 func TestFinalCheckNamesMessagesUnderWay(t *testing.T) {
 	conclusions := func(waitsForArrival bool) []string {
-		run := recordedRun(t, faults.Plan{}, func(w *sim.World) scenarios.Setup {
+		run := recordedRun(t, faults.Plan{}, func(w *sim.World) runner.Setup {
 			var sent, arrived bool
 			addMember(w, "a", member{start: func(m *member) {
 				m.env.After(2*time.Second, func() {
@@ -24,7 +24,7 @@ func TestFinalCheckNamesMessagesUnderWay(t *testing.T) {
 				})
 			}})
 			addMember(w, "b", member{receive: func(*member, sim.NodeID, sim.Message) { arrived = true }})
-			return scenarios.Setup{
+			return runner.Setup{
 				Span: time.Second,
 				Done: func() bool { return arrived || sent && !waitsForArrival },
 				Check: func() (checkers.Verdict, []checkers.Violation) {

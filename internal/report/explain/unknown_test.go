@@ -7,16 +7,16 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
 func TestARunWhoseViolationWasWithdrawnIsExplained(t *testing.T) {
-	r, err := scenarios.New("withdrawn", func(w *sim.World) scenarios.Setup {
+	r, err := runner.New("withdrawn", func(w *sim.World) runner.Setup {
 		w.At(time.Second, func() { w.Violate("liveness", "", "nothing happens") })
-		return scenarios.Setup{}
-	}).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{}})
+		return runner.Setup{}
+	}).Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
 	}

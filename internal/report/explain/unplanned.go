@@ -6,10 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/steplist"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -17,7 +18,7 @@ import (
 // UnplannedFaults describes the faults of a recorded run, up to its violation,
 // that do not come from its plan: the code of the scenario injected them, or it
 // has a network that loses messages.
-func UnplannedFaults(r *scenarios.Result) []string {
+func UnplannedFaults(r *runner.Result) []string {
 	trace := r.World.Trace()
 	if trace == nil {
 		return nil
@@ -66,9 +67,9 @@ func UnplannedFaults(r *scenarios.Result) []string {
 }
 
 // planned reports whether an entry of the plan accounts for an episode.
-func planned(e *Episode, r *scenarios.Result) bool {
+func planned(e *Episode, r *runner.Result) bool {
 	return slices.ContainsFunc(r.Plan, func(entry faults.Entry) bool {
-		entry = friend.Of(r).Timed(entry)
+		entry = r.Timed(entry)
 		switch f := entry.Fault.(type) {
 		case faults.Crash:
 			return e.Kind == DownEpisode && entry.At == e.Began && slices.Contains(f.Nodes, e.Node)
@@ -105,15 +106,15 @@ func span(e *Episode) string {
 }
 
 // Healthy reports whether a run is recorded, and has no fault.
-func Healthy(r *scenarios.Result) bool {
+func Healthy(r *runner.Result) bool {
 	if r.World.Trace() == nil || len(WithoutPacing(r.Plan)) > 0 || r.Config.Steps != nil && hasFaultySteps(r.World) {
 		return false
 	}
-	return len(UnplannedFaults(r)) == 0 && !friend.Of(r.World).Net().Faulted()
+	return len(UnplannedFaults(r)) == 0 && !r.World.Network().Faulted()
 }
 
 // NoFault returns the sentence for a failure of a [Healthy] run.
-func NoFault(r *scenarios.Result) string {
+func NoFault(r *runner.Result) string {
 	if len(r.Violations) > 0 && strings.Contains(r.Violations[0].Message, "would restart") {
 		return "No fault is needed to see this: the invariant looks at what a restart would find on the disk."
 	}
@@ -121,8 +122,8 @@ func NoFault(r *scenarios.Result) string {
 }
 
 // hasFaultySteps reports whether the list of a run has crashes, losses, delays or pauses, which are in no plan.
-func hasFaultySteps(w *sim.World) bool {
-	account := friend.Of(w).Account()
+func hasFaultySteps(w *engine.World) bool {
+	account := conduct.Of(w).Account()
 	isFault := func(t steplist.Taken) bool { return t.Do.EndsNode() || t.Late }
-	return len(account.Mishaps)+len(account.Overdue) > 0 || slices.ContainsFunc(friend.Of(w).Taken(), isFault)
+	return len(account.Mishaps)+len(account.Overdue) > 0 || slices.ContainsFunc(conduct.Of(w).Taken(), isFault)
 }

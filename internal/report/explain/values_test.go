@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -40,7 +40,7 @@ func (a *adapter[T]) Receive(from sim.NodeID, m sim.Message) {
 // changing returns the report of two nodes, each of which changes its library once in each of some steps.
 func changing[T any](t *testing.T, library func() T, steps int, change func(library T, node, step int)) string {
 	t.Helper()
-	return report(t, nil, func(w *sim.World) scenarios.Setup {
+	return report(t, nil, func(w *sim.World) runner.Setup {
 		start := func(a *adapter[T]) {
 			for step := 1; step <= steps; step++ {
 				a.env.After(time.Duration(step)*time.Millisecond, func() {
@@ -57,8 +57,8 @@ func changing[T any](t *testing.T, library func() T, steps int, change func(libr
 }
 
 // exchanging returns the world in which a sends the first message, and each is answered by the next.
-func exchanging(messages ...sim.Message) func(w *sim.World) scenarios.Setup {
-	return func(w *sim.World) scenarios.Setup {
+func exchanging(messages ...sim.Message) func(w *sim.World) runner.Setup {
+	return func(w *sim.World) runner.Setup {
 		left := messages
 		sendNext := func(a *adapter[int], to sim.NodeID, _ sim.Message) {
 			if len(left) > 0 {
@@ -258,7 +258,7 @@ func TestEndHasThePlaceInWhichLongValuesDiffer(t *testing.T) {
 }
 
 func TestHugeMessagesThatDifferAreNotJoined(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: func(m *member) {
 			for to := range sim.NodeID(2) {
 				data := make([]byte, 1<<20)
@@ -354,7 +354,7 @@ func TestReportNamesTheRemedyForBytesAndForOneKind(t *testing.T) {
 }
 
 func TestBusyStepKeepsAllThatItSends(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: func(m *member) {
 			for i := range 100 {
 				m.env.Log("looks at %d: %s", i, strings.Repeat("so it goes, ", 20))
@@ -427,7 +427,7 @@ func (s *summarized) Status() string {
 }
 
 func TestStatusReplacesHiddenFields(t *testing.T) {
-	got := report(t, nil, func(w *sim.World) scenarios.Setup {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
 		w.AddNode("a", func() sim.Node { return new(summarized) })
 		return failAt(w, time.Second)
 	})
@@ -443,8 +443,8 @@ type Snapshot struct {
 }
 
 // snapshots returns a world in which nine snapshots are made and sent, each with three parts of a size.
-func snapshots(size int) *scenarios.Scenario {
-	return scenarios.New("snapshots", func(w *sim.World) scenarios.Setup {
+func snapshots(size int) *runner.Scenario {
+	return runner.New("snapshots", func(w *sim.World) runner.Setup {
 		var messages []sim.Message
 		for i := range 9 {
 			messages = append(messages, Snapshot{i, make([]byte, size), strings.Repeat("x", size), make([]int, size/8)})
@@ -454,7 +454,7 @@ func snapshots(size int) *scenarios.Scenario {
 }
 
 func TestHugeMessagesAreCutBeforeTheyAreFormatted(t *testing.T) {
-	r, err := snapshots(1<<20).Run(t.Context(), scenarios.Config{Record: true, Plan: faults.Plan{}})
+	r, err := snapshots(1<<20).Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -473,7 +473,7 @@ func BenchmarkReportOfHugeMessages(b *testing.B) {
 	for _, name := range []string{"baseline", "report"} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				r, err := snapshots(10<<20/3).Run(b.Context(), scenarios.Config{Record: name == "report", Plan: faults.Plan{}})
+				r, err := snapshots(10<<20/3).Run(b.Context(), runner.Config{Record: name == "report", Plan: faults.Plan{}})
 				if err != nil {
 					b.Fatal(err)
 				}

@@ -6,17 +6,18 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
 // NameFault returns words for an entry of a run's plan that fit [Neighbor.Without].
-func NameFault(r *scenarios.Result, e faults.Entry) string {
-	e = friend.Of(r).Timed(e)
+func NameFault(r *runner.Result, e faults.Entry) string {
+	e = r.Timed(e)
 	text := Named(r, e.Fault)
 	if crash, ok := e.Fault.(faults.Crash); ok && len(crash.Nodes) == 1 {
 		text = "the crash of " + r.World.Name(crash.Nodes[0])
@@ -47,7 +48,7 @@ func WithoutPacing(plan faults.Plan) faults.Plan {
 const crashChoice = "the way in which a crash loses or tears a write that was not synced"
 
 // NameChoice returns words for the effect of a choice that fit [Neighbor.Without].
-func NameChoice(r *scenarios.Result, key choice.Key) string {
+func NameChoice(r *runner.Result, key choice.Key) string {
 	nth := prose.Ordinal(int(key.Index) + 1)
 	effect := strings.TrimPrefix(key.Domain, "network ")
 	from, to, kind, ok := messageOf(key)
@@ -73,7 +74,7 @@ func NameChoice(r *scenarios.Result, key choice.Key) string {
 
 // Named returns a fault, an entry or a plan as text, with the names that the nodes of a run have. An entry that the end
 // of all faults has cut short says when it really ended, if the run is recorded.
-func Named(r *scenarios.Result, what fmt.Stringer) string {
+func Named(r *runner.Result, what fmt.Stringer) string {
 	var plan faults.Plan
 	switch what := what.(type) {
 	case faults.Entry:
@@ -85,7 +86,7 @@ func Named(r *scenarios.Result, what fmt.Stringer) string {
 	}
 	lines, healed := make([]string, len(plan)), healOf(r).At
 	for i, e := range plan {
-		e = friend.Of(r).Timed(e)
+		e = r.Timed(e)
 		lines[i] = e.String()
 		if e.At < healed && healed < e.At+e.For {
 			lines[i] = fmt.Sprintf("at %v, until fault injection stops at %v: %v", e.At, healed, e.Fault)
@@ -95,14 +96,14 @@ func Named(r *scenarios.Result, what fmt.Stringer) string {
 }
 
 // EventOfFault returns the [Neighbor.Event] for an entry of a recorded run's plan, or for the crash of one of its nodes.
-func EventOfFault(r *scenarios.Result, entry faults.Entry) uint64 {
-	entry = friend.Of(r).Timed(entry)
+func EventOfFault(r *runner.Result, entry faults.Entry) uint64 {
+	entry = r.Timed(entry)
 	crash, isCrash := entry.Fault.(faults.Crash)
 	for _, e := range r.World.Trace().Events {
 		if isCrash && e.Kind == sim.CrashEvent && e.At == entry.At && slices.Contains(crash.Nodes, e.Node) {
 			return e.ID
 		}
-		if e.Kind == sim.FaultEvent && reflect.DeepEqual(friend.Of(r.World).Injection(e.ID).Entry, entry) {
+		if e.Kind == sim.FaultEvent && reflect.DeepEqual(record.Of(r.World).Injection(e.ID).Entry, entry) {
 			return e.ID
 		}
 	}
@@ -110,9 +111,9 @@ func EventOfFault(r *scenarios.Result, entry faults.Entry) uint64 {
 }
 
 // EventOfChoice returns the [Neighbor.Event] for a choice of a recorded run.
-func EventOfChoice(r *scenarios.Result, key choice.Key) uint64 {
-	if key.Domain == "buggify" && r.World.HasMachines() {
-		return friend.Of(r.World).EventOfOffer(key)
+func EventOfChoice(r *runner.Result, key choice.Key) uint64 {
+	if key.Domain == "buggify" && host.Of(r.World).HasMachines() {
+		return host.Of(r.World).EventOfOffer(key)
 	}
 	from, to, kind, ok := messageOf(key)
 	if !ok {

@@ -7,12 +7,12 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // writeCSV writes every event of a run, a record for each.
-func writeCSV(out io.Writer, r *scenarios.Result) error {
+func writeCSV(out io.Writer, r *runner.Result) error {
 	b := bufio.NewWriter(out) // Flush returns the first error
 	b.WriteString("id,cause,seconds,node,event,peer,name,detail,effect\n")
 	name := func(id sim.NodeID) string {

@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
 // writeEDN writes the operations of a run as a Jepsen history: reads, writes, appends, deletes and compare-and-sets,
 // each with its key, or transactions, which Elle checks.
-func writeEDN(out io.Writer, r *scenarios.Result) error {
+func writeEDN(out io.Writer, r *runner.Result) error {
 	type event struct {
 		order uint64
 		text  string

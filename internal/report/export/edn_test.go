@@ -8,22 +8,22 @@ import (
 
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
 func TestTransactionsAreWrittenAsJepsenReadsThem(t *testing.T) {
 	call := history.Transaction(history.Step{Key: "x"}, history.Step{Key: "y"}, history.Step{F: history.Append, Key: "x", Value: "2"}, history.Step{F: history.Write, Key: "z", Value: "3"})
-	r, err := scenarios.New("transactions", func(w *sim.World) scenarios.Setup {
+	r, err := runner.New("transactions", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) {
 			steps := call.Steps()
 			steps[0].Value, steps[0].Found = history.List("0", "1"), true
 			p.Invoke(call).OK(history.Answer(steps...))
 			p.Invoke(call).Unknown()
 		})
-		return scenarios.Setup{}
-	}).Run(t.Context(), scenarios.Config{Record: true})
+		return runner.Setup{}
+	}).Run(t.Context(), runner.Config{Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -45,7 +45,7 @@ func label(name, value string) string {
 }
 
 // writeMetrics writes metrics of a run in the text format of Prometheus, as they are at its end.
-func writeMetrics(out io.Writer, r *scenarios.Result) error {
+func writeMetrics(out io.Writer, r *runner.Result) error {
 	w := r.World
 	operations, requests := make(map[string]*histogram), make(map[string]*histogram)
 	starts, dropped, open := make(map[string]int), make(map[string]int), make(map[string]int)

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -71,7 +71,7 @@ func attribute(key, value string) otlpAttribute {
 type runDigest []byte
 
 // digestOf hashes the events themselves, because the trace hash leaves out what messages contain.
-func digestOf(r *scenarios.Result) runDigest {
+func digestOf(r *runner.Result) runDigest {
 	h := sha256.New()
 	fmt.Fprintf(h, "%q %d %q %q\n", r.Scenario, r.Config.Seed, r.Config.Mistake, r.Values)
 	for _, id := range allNodes(r.World) {
@@ -91,7 +91,7 @@ func (d runDigest) id(kind string, event uint64, bytes int) string {
 
 // writeSpans writes the spans of a run as OTLP in JSON, which Jaeger, Tempo and others read. Each operation of a client
 // is a trace. Times are virtual, from [clock.Epoch].
-func writeSpans(out io.Writer, r *scenarios.Result) error {
+func writeSpans(out io.Writer, r *runner.Result) error {
 	const server, client, failed = 2, 3, 2
 	at := func(d time.Duration) string { return strconv.FormatInt(clock.Epoch.Add(d).UnixNano(), 10) }
 	run := digestOf(r)

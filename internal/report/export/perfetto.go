@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A chromeEvent is an event in the Trace Event Format of Chrome, which Perfetto and Speedscope read too.
@@ -45,7 +45,7 @@ type slice struct {
 // writeChromeTrace writes the operations and requests of a run as slices, with arrows from each request to those that
 // it has caused, and below them the roles, crashes and pauses of each node. Each node is a process, and so are the
 // other faults together.
-func writeChromeTrace(out io.Writer, r *scenarios.Result) error {
+func writeChromeTrace(out io.Writer, r *runner.Result) error {
 	var events []chromeEvent
 	nameProcess := func(process int, name string) {
 		args := map[string]string{"name": nonEmpty(name)}

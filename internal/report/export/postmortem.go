@@ -10,12 +10,12 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
 // WritePostMortem writes a post-mortem of a recorded failure in Markdown. Its neighbors say which faults were needed.
-func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, neighbors []explain.Neighbor) error {
+func WritePostMortem(out io.Writer, s *runner.Scenario, r *runner.Result, neighbors []explain.Neighbor) error {
 	if r.Verdict != checkers.Violated {
 		return fmt.Errorf("the run %s: there is a post-mortem only of a failure", r.Verdict)
 	}
@@ -64,7 +64,7 @@ func WritePostMortem(out io.Writer, s *scenarios.Scenario, r *scenarios.Result, 
 }
 
 // writeImpact writes what clients noticed, and returns how many operations were not answered.
-func writeImpact(b *strings.Builder, r *scenarios.Result) (unanswered int) {
+func writeImpact(b *strings.Builder, r *runner.Result) (unanswered int) {
 	b.WriteString("\n## Impact\n\n")
 	slowest := time.Duration(0)
 	for _, op := range r.World.History().Operations() {
@@ -98,7 +98,7 @@ func writeRows(b *strings.Builder, lines []explain.Line) {
 }
 
 // writeTrigger writes the faults, and what the run does without each.
-func writeTrigger(b *strings.Builder, r *scenarios.Result, neighbors []explain.Neighbor) {
+func writeTrigger(b *strings.Builder, r *runner.Result, neighbors []explain.Neighbor) {
 	b.WriteString("\n## Trigger\n\n")
 	if explain.Healthy(r) {
 		fmt.Fprintln(b, explain.NoFault(r))
@@ -124,7 +124,7 @@ func writeTrigger(b *strings.Builder, r *scenarios.Result, neighbors []explain.N
 	}
 }
 
-func outcomeWithout(r, neighbor *scenarios.Result) string {
+func outcomeWithout(r, neighbor *runner.Result) string {
 	switch {
 	case neighbor.Verdict == checkers.Holds:
 		return ": needed; if it is removed, the test passes"

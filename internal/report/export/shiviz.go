@@ -11,8 +11,9 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/requests"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -26,7 +27,7 @@ var shivizEvents = []sim.TraceEventKind{
 }
 
 // writeShiViz writes the messages and notes of a run with vector clocks, for https://bestchai.bitbucket.io/shiviz/.
-func writeShiViz(out io.Writer, r *scenarios.Result) error {
+func writeShiViz(out io.Writer, r *runner.Result) error {
 	b := bufio.NewWriter(out) // Flush returns the first error
 	b.WriteString(shivizHeader)
 	hosts := shivizHosts(r.World)
@@ -68,7 +69,7 @@ var objectProperties = []string{
 }
 
 // shivizHosts returns a different word for each node. Two nodes with one host would have one clock.
-func shivizHosts(w *sim.World) map[sim.NodeID]string {
+func shivizHosts(w *engine.World) map[sim.NodeID]string {
 	hosts, taken := make(map[sim.NodeID]string), make(map[string]bool)
 	for _, name := range objectProperties {
 		taken[name] = true
@@ -86,6 +87,6 @@ func shivizHosts(w *sim.World) map[sim.NodeID]string {
 }
 
 // allNodes returns the servers and clients in the order of their numbers.
-func allNodes(w *sim.World) []sim.NodeID {
+func allNodes(w *engine.World) []sim.NodeID {
 	return slices.Sorted(slices.Values(slices.Concat(w.Servers(), w.Clients())))
 }

@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -18,8 +18,8 @@ const TraceFormats = "JSON lines if its name ends in .jsonl, CSV for .csv, OpenT
 
 // WriteTrace writes the trace of a recorded run, with the events of its violation marked, in the format that the name of the file
 // asks for: see [TraceFormats].
-func WriteTrace(out io.Writer, name string, r *scenarios.Result) error {
-	for end, write := range map[string]func(io.Writer, *scenarios.Result) error{
+func WriteTrace(out io.Writer, name string, r *runner.Result) error {
+	for end, write := range map[string]func(io.Writer, *runner.Result) error{
 		".otlp.json": writeSpans, ".prom": writeMetrics, ".csv": writeCSV, ".perfetto.json": writeChromeTrace, ".shiviz": writeShiViz, ".edn": writeEDN,
 	} {
 		if strings.HasSuffix(name, end) {

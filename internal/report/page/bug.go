@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +20,7 @@ func (p Page) findBug(ctx context.Context) []explain.Line {
 	if r.Config.Mistake == "" || r.Verdict != checkers.Violated || r.Violations[0].Checker == "objectives" {
 		return nil
 	}
-	repaired := func(event uint64) *scenarios.Result {
+	repaired := func(event uint64) *runner.Result {
 		other := p.repairedAfter(ctx, event)
 		if other == nil || other.Verdict != checkers.Holds {
 			return nil
@@ -52,7 +52,7 @@ func (p Page) findBug(ctx context.Context) []explain.Line {
 
 // repairedAfter returns the same run with its bug taken out after an event. It is nil if there is no such run, as when
 // only the bug allows its parameters.
-func (p Page) repairedAfter(ctx context.Context, event uint64) *scenarios.Result {
+func (p Page) repairedAfter(ctx context.Context, event uint64) *runner.Result {
 	if p.Repaired == nil {
 		return nil
 	}

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios/builtin"
 )
 
 // A list has many steps at the same time, of which only one is the bug's.
@@ -48,7 +48,7 @@ func TestBugIsFoundInTheStepsInWhichItActs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		scenario, err := builtin.Find(repro.Scenario)
+		scenario, err := bundled.Find(repro.Scenario)
 		if err != nil {
 			t.Fatal(err)
 		}

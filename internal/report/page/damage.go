@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
@@ -19,7 +20,7 @@ type damage struct {
 	Writes [][2]int `json:"writes,omitempty"` // where each that is torn or lost begins and ends
 }
 
-func damagesOf(w *sim.World) (all []damage) {
+func damagesOf(w *engine.World) (all []damage) {
 	for _, e := range w.Trace().Events {
 		if e.Kind != sim.CrashEvent && e.Kind != sim.HaltEvent {
 			continue

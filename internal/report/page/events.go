@@ -6,17 +6,19 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // shownEvents returns the events of a trace with the texts that the steps have for them. They keep their IDs.
-func shownEvents(r *scenarios.Result) []sim.TraceEvent {
-	w := friend.Of(r.World)
+func shownEvents(r *runner.Result) []sim.TraceEvent {
+	w := r.World
 	events := slices.Clone(r.World.Trace().Events)
-	hasKernels := r.World.HasMachines() || len(w.Children().Builds()) > 0
+	hasKernels := host.Of(r.World).HasMachines() || len(host.Of(w).Children().Builds()) > 0
 	messages := explain.MessagesOf(r)
 	for i := range events {
 		e := &events[i]
@@ -28,13 +30,13 @@ func shownEvents(r *scenarios.Result) []sim.TraceEvent {
 		if e.Kind == sim.SendEvent {
 			named = messages.Content(e.ID)
 		} else {
-			named = w.Sketches().Text(e.ID)
+			named = record.Of(w).Sketches.Text(e.ID)
 		}
 		switch {
 		case e.Kind == sim.TimerEvent && hasKernels: // the names of their timers mean nothing to the author of a program
 			e.Name = ""
 		case e.Kind == sim.TimerEvent:
-			e.Name, e.Detail = timerTexts(w.Fired(e.ID))
+			e.Name, e.Detail = timerTexts(record.Of(w).Fired(e.ID))
 		case e.Kind == sim.SendEvent && strings.HasPrefix(named, e.Name+"{"):
 			e.Detail = strings.TrimPrefix(named, e.Name)
 		case named != "":
@@ -45,8 +47,8 @@ func shownEvents(r *scenarios.Result) []sim.TraceEvent {
 }
 
 // timerTexts returns the name of a timer, which is "" if the engine has set it, and how late it has fired.
-func timerTexts(timer friend.Timer) (name, late string) {
-	if timer.Name == friend.WorkloadWait || timer.Name == friend.DiskWait {
+func timerTexts(timer record.Timer) (name, late string) {
+	if timer.Name == engine.WorkloadWait || timer.Name == engine.DiskWait {
 		return "", ""
 	}
 	if timer.Late >= time.Millisecond {

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A heading says which run a page shows, and how it ended.
@@ -30,10 +30,10 @@ type heading struct {
 // timeOfViolation begins the messages of the engine. The page shows it elsewhere.
 var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 
-func newHeading(s *scenarios.Scenario, r *scenarios.Result, headline string, neighbors []explain.Neighbor) heading {
+func newHeading(s *runner.Scenario, r *runner.Result, headline string, neighbors []explain.Neighbor) heading {
 	h := heading{
 		Title: r.Scenario, Scenario: r.Scenario, Verdict: string(r.Verdict),
-		Headline: r.Reason, About: strings.Join(friend.Of(r.World).Children().Descriptions(), "\n"),
+		Headline: r.Reason, About: strings.Join(host.Of(r.World).Children().Descriptions(), "\n"),
 	}
 	if r.Config.Mistake != "" {
 		h.Title += " with injected bug " + r.Config.Mistake

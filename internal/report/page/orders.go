@@ -15,8 +15,8 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim/history"
 )
 
@@ -32,7 +32,7 @@ func WriteOrders(out io.Writer, h *history.History, model models.Model) error {
 }
 
 // orders returns the page of the history of a run, "" if it has none.
-func orders(r *scenarios.Result) string {
+func orders(r *runner.Result) string {
 	name := func(client int) string { return r.World.Name(r.World.Clients()[client-1]) }
 	return ordersOf(r.World.History(), r.Model, r.Simulated, name)
 }

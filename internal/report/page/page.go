@@ -8,23 +8,23 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Page shows a recorded run, and switches between that and others which differ from it in one thing: the same run
 // without its planted mistake, or else the neighbors that its steps are marked with.
 type Page struct {
-	Scenario  *scenarios.Scenario
-	Run       *scenarios.Result
+	Scenario  *runner.Scenario
+	Run       *runner.Result
 	Neighbors []explain.Neighbor
 	Sections  []chart.Section // besides those of every run
 
 	// Repaired records the run again, with its injected bug taken out after the step of an event, or from the start
 	// for 0. It may be nil.
-	Repaired func(ctx context.Context, after uint64) (*scenarios.Result, error)
+	Repaired func(ctx context.Context, after uint64) (*runner.Result, error)
 
 	// Record makes the run of a neighbor again, with the trace that it lacks. It may be nil.
-	Record func(context.Context, *scenarios.Result) (*scenarios.Result, error)
+	Record func(context.Context, *runner.Result) (*runner.Result, error)
 }
 
 // Write writes the page.
@@ -57,7 +57,7 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 }
 
 // recorded returns a run with its trace, or nil.
-func (p Page) recorded(ctx context.Context, r *scenarios.Result) *scenarios.Result {
+func (p Page) recorded(ctx context.Context, r *runner.Result) *runner.Result {
 	if r.World.Trace() != nil {
 		return r
 	}
@@ -72,7 +72,7 @@ func (p Page) recorded(ctx context.Context, r *scenarios.Result) *scenarios.Resu
 }
 
 // instead returns what a correct run does otherwise, if it holds where the other one fails.
-func instead(failing, correct *scenarios.Result, bug []explain.Line) []explain.Line {
+func instead(failing, correct *runner.Result, bug []explain.Line) []explain.Line {
 	if failing.Verdict != checkers.Violated || correct.Verdict != checkers.Holds {
 		return nil
 	}

@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -48,7 +48,7 @@ type lineData struct {
 
 var embedded = regexp.MustCompile(`(?s)<script type="application/json" id="data">(.*?)</script>`)
 
-func write(t *testing.T, s *scenarios.Scenario, r *scenarios.Result) (text string, runs []runData) {
+func write(t *testing.T, s *runner.Scenario, r *runner.Result) (text string, runs []runData) {
 	t.Helper()
 	var b bytes.Buffer
 	if err := triage.Page(s, r).Write(t.Context(), &b); err != nil {
@@ -72,13 +72,13 @@ func replay(t *testing.T, mistake string) []runData {
 	return runs
 }
 
-func stored(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+func stored(t *testing.T, mistake string) (*runner.Scenario, *runner.Result) {
 	t.Helper()
 	repro, err := store.OpenRepro(filepath.Join("..", "..", "search", "explore", "testdata", "repros", mistake+".repro.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func stored(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Resul
 }
 
 // listed returns a run that fails because of a mistake, and follows a list of steps.
-func listed(t *testing.T, mistake string) (*scenarios.Scenario, *scenarios.Result) {
+func listed(t *testing.T, mistake string) (*runner.Scenario, *runner.Result) {
 	t.Helper()
 	scenario, r := stored(t, mistake)
 	shrinker.Shrink{Scenario: scenario}.List(t.Context(), r)
@@ -187,15 +187,15 @@ func (l *formerLeader) Receive(from sim.NodeID, _ sim.Message) {
 }
 
 func TestStoryHasAnswerOfServerThatStepsDown(t *testing.T) {
-	scenario := scenarios.New("test", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("test", func(w *sim.World) runner.Setup {
 		server := w.AddNode("server", func() sim.Node { return new(formerLeader) })
-		return scenarios.Setup{
-			Workload: scenarios.Workload{Store: scenarios.Server(server, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
-			Check:    scenarios.Linearizable(w, "register"),
+		return runner.Setup{
+			Workload: runner.Workload{Store: runner.Server(server, time.Second), Clients: 1, Functions: []history.Function{history.Read}},
+			Check:    runner.Linearizable(w, "register"),
 			Faults:   "calm",
 		}
 	})
-	r, err := scenario.Run(t.Context(), scenarios.Config{Record: true})
+	r, err := scenario.Run(t.Context(), runner.Config{Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -207,15 +207,15 @@ func TestStoryHasAnswerOfServerThatStepsDown(t *testing.T) {
 // Names, keys and values are text, whatever they contain.
 func TestPageEscapesTexts(t *testing.T) {
 	const bad = `</script><script>alert("&")</script>`
-	scenario := &scenarios.Scenario{ID: bad, Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+	scenario := &runner.Scenario{ID: bad, Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 		w.Go(bad, func(p *sim.Process) {
 			p.Sleep(time.Second)
 			p.Log(bad)
 			p.Always(bad, false)
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	}}
-	r, err := scenario.Run(t.Context(), scenarios.Config{Seed: 7, Record: true})
+	r, err := scenario.Run(t.Context(), runner.Config{Seed: 7, Record: true})
 	if err != nil {
 		t.Fatal(err)
 	}

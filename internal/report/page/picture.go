@@ -3,9 +3,9 @@ package page
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
-	"seedbed.example/sim"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 )
 
 // A picture has what the picture of the cluster needs beyond the events. Most changes of a server leave most parts of
@@ -16,8 +16,8 @@ type picture struct {
 	Cuts   []sketch.Cut  `json:"cuts"`
 }
 
-func newPicture(w *sim.World) picture {
-	recording := friend.Of(w).Sketches()
+func newPicture(w *engine.World) picture {
+	recording := record.Of(w).Sketches
 	p := picture{Parts: []sketch.Part{}, Frames: [][]int64{}, Cuts: append([]sketch.Cut{}, recording.Cuts...)}
 	indexes := make(map[string]int)
 	for _, f := range recording.Frames() {

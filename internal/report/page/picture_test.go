@@ -7,17 +7,17 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 )
 
 // Servers are drawn after each handler, also under faults, and that must not change the run.
 func TestEachScenarioHasAPictureAndKeepsItsHash(t *testing.T) {
-	for _, s := range builtin.All() {
+	for _, s := range bundled.All() {
 		t.Run(s.ID, func(t *testing.T) {
-			config := scenarios.Config{Seed: 3}
+			config := runner.Config{Seed: 3}
 			plain, err := s.Run(t.Context(), config)
 			if err != nil {
 				t.Fatal(err)

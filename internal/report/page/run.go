@@ -6,12 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -73,13 +74,13 @@ type findings struct {
 	instead   []explain.Line // what it does in place of a run with a bug
 }
 
-func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
+func newRun(s *runner.Scenario, r *runner.Result, found findings) *run {
 	explanation := explain.Run(r, found.neighbors...)
 	p := &run{ // the script wants [] and not null
 		heading: newHeading(s, r, explanation.Headline, found.neighbors), picture: newPicture(r.World), End: r.Simulated,
 		First: explanation.First, Last: explanation.Last, Legend: explanation.Legend, Omission: explanation.Omission(),
 		Needs: explanation.Needs, Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
-		Service: r.World.HasMachines(), Damages: damagesOf(r.World),
+		Service: host.Of(r.World).HasMachines(), Damages: damagesOf(r.World),
 		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
 		Spans: spansOf(r), Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{}, Lines: []line{},
 	}
@@ -87,7 +88,7 @@ func newRun(s *scenarios.Scenario, r *scenarios.Result, found findings) *run {
 		server, ok := r.World.Node(id + 1).(interface{ Unused() bool })
 		p.Lanes = append(p.Lanes, lane{
 			Name: r.World.Name(id + 1), Client: r.World.Client(id+1) > 0, Unused: ok && server.Unused(),
-			Drawn: friend.Of(r.World).Sketches().Drawn[int(id+1)],
+			Drawn: record.Of(r.World).Sketches.Drawn[int(id+1)],
 		})
 	}
 	trace := r.World.Trace()
@@ -135,7 +136,7 @@ func (p *run) text(s string) int64 {
 }
 
 // addOperations adds the operations of the history. Calls and returns have the same order there as in the trace.
-func (p *run) addOperations(r *scenarios.Result) {
+func (p *run) addOperations(r *runner.Result) {
 	operations := r.World.History().Operations()
 	var wrong uint64 // the number of the call with the wrong answer
 	evidence := make(map[uint64]bool)
@@ -159,7 +160,7 @@ func (p *run) addOperations(r *scenarios.Result) {
 			op := &operations[len(p.Operations)]
 			p.Operations = append(p.Operations, operation{
 				Call: e.ID, Outcome: op.Outcome.String(),
-				Text:  cmp.Or(friend.Of(r.World).Sketches().Caption(op.Input), friend.Of(r.World).Sketches().Text(e.ID), fmt.Sprint(op.Input)),
+				Text:  cmp.Or(record.Of(r.World).Sketches.Caption(op.Input), record.Of(r.World).Sketches.Text(e.ID), fmt.Sprint(op.Input)),
 				Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
 			})
 		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):

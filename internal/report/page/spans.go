@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -22,7 +22,7 @@ type span struct {
 	Last  uint64 `json:"last,omitempty"`
 }
 
-func spansOf(r *scenarios.Result) []span {
+func spansOf(r *runner.Result) []span {
 	spans := []span{}
 	for _, e := range explain.Episodes(r) {
 		s := span{Kind: string(e.Kind), Node: e.Node, Text: e.Text, Began: e.Began, Ended: e.Ended}

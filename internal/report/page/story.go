@@ -5,17 +5,19 @@ import (
 	"maps"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // addStory gives the diagram the events that the lines tell. A run that holds and an overload have few lines, and get more.
-func (p *run) addStory(r *scenarios.Result, events []sim.TraceEvent) {
+func (p *run) addStory(r *runner.Result, events []sim.TraceEvent) {
 	if p.Service {
 		p.addActions(r, events)
 	} else {
@@ -41,7 +43,7 @@ func (p *run) addStory(r *scenarios.Result, events []sim.TraceEvent) {
 }
 
 // addHandlers gives each line of a run of nodes what its step has done, and the state after it.
-func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
+func (p *run) addHandlers(w *engine.World, events []sim.TraceEvent) {
 	handlers, drops := steps.Handlers(w), dropsOf(events)
 	states, code := newStates(handlers.Steps), make(codeReader)
 	for i := range p.Lines {
@@ -59,15 +61,15 @@ func (p *run) addHandlers(w *sim.World, events []sim.TraceEvent) {
 				l.Events = append(l.Events, drops[sent.ID])
 			}
 		}
-		l.Sources = code.sourcesOf(s, friend.Of(w).Sketches().Stacks, events)
-		if !friend.Of(w).Sketches().Drawn[int(s.Node)] {
+		l.Sources = code.sourcesOf(s, record.Of(w).Sketches.Stacks, events)
+		if !record.Of(w).Sketches.Drawn[int(s.Node)] {
 			l.State = states.after(s)
 		}
 	}
 }
 
 // addActions gives each line of a service its event, and that in which its request, message or operation ends.
-func (p *run) addActions(r *scenarios.Result, events []sim.TraceEvent) {
+func (p *run) addActions(r *runner.Result, events []sim.TraceEvent) {
 	ends := dropsOf(events)
 	for _, e := range slices.Backward(events) {
 		if e.Kind == sim.DeliverEvent {
@@ -77,7 +79,7 @@ func (p *run) addActions(r *scenarios.Result, events []sim.TraceEvent) {
 	for _, o := range p.Operations {
 		ends[o.Call] = o.Return
 	}
-	for _, x := range friend.Of(r.World).Requests().Exchanges() {
+	for _, x := range host.Of(r.World).Requests().Exchanges() {
 		if x.Request != nil && x.Answer != nil {
 			ends[x.Request.Event] = x.Answer.Event
 		}

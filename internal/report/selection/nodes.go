@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -166,7 +166,7 @@ func isEventful(s *steps.Step) bool {
 
 // mayMatter reports whether a step without effect receives, sends or prints, or is a timer of a node whose state can't be seen.
 func mayMatter(s *steps.Step) bool {
-	isOwnTimer := s.Trigger == steps.OnTimer && s.Timer.Name != friend.WorkloadWait
+	isOwnTimer := s.Trigger == steps.OnTimer && s.Timer.Name != engine.WorkloadWait
 	return s.Trigger == steps.OnDelivery || s.Has(sim.SendEvent) || s.Printed != "" || isOwnTimer && isOpaque(s)
 }
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/steps"
 )
 
@@ -35,8 +35,8 @@ func (m *madeService) request(title string) *steps.Task {
 
 func (m *madeService) query(t *steps.Task, sql string) *steps.Action {
 	return m.add(t, &steps.Action{
-		Kind: steps.Queries, Statement: &friend.Statement{SQL: sql},
-		Transaction: &friend.Transaction{Wrote: !strings.HasPrefix(sql, "select")},
+		Kind: steps.Queries, Statement: &host.Statement{SQL: sql},
+		Transaction: &host.Transaction{Wrote: !strings.HasPrefix(sql, "select")},
 	})
 }
 

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -18,7 +19,7 @@ import (
 // is parked in the program, on a mutex or a pool. So while one is, such a turn begins a task that is only said to
 // happen during the requests. So does a timer, which may be that of a handler or of a worker.
 type attribution struct {
-	world      *sim.World
+	world      *engine.World
 	ofEvent    []*Task                  // by the ID of a send
 	ofTurn     map[uint64]*Task         // by the event that began it; it can change in the turn
 	ofSegment  map[segment]*Task        // that has sent it first
@@ -37,7 +38,7 @@ type segment struct {
 	seq      uint64
 }
 
-func newAttribution(w *sim.World) *attribution {
+func newAttribution(w *engine.World) *attribution {
 	return &attribution{
 		world: w, ofEvent: make([]*Task, len(w.Trace().Events)+1), ofTurn: make(map[uint64]*Task),
 		ofSegment: make(map[segment]*Task), ofSession: make(map[netip.AddrPort]*Task),
@@ -50,7 +51,7 @@ func newAttribution(w *sim.World) *attribution {
 func (a *attribution) isClient(node sim.NodeID) bool { return a.world.Client(node) > 0 }
 
 func (a *attribution) isDatabase(node sim.NodeID) bool {
-	return friend.Of(a.world).Database(int(node)) != nil
+	return host.Of(a.world).Database(int(node)) != nil
 }
 
 // isRequest reports whether a task is a request or an operation of a client.
@@ -119,13 +120,13 @@ func (a *attribution) dropFinished(node sim.NodeID, event uint64) {
 
 // send returns the task of a message.
 func (a *attribution) send(e *sim.TraceEvent) *Task {
-	world := friend.Of(a.world)
-	p := world.Packet(e.ID)
+	world := a.world
+	p := host.Of(world).PacketOf(e.ID)
 	if p != nil && p.Bytes == 0 && !p.SYN && !p.RST {
 		return nil // an acknowledgment, or the end of a connection that another task may be using
 	}
 	t := a.current(e.Node, e.Cause, e.At)
-	carried := world.Requests().CarriedBy(e.ID)
+	carried := host.Of(world).Requests().CarriedBy(e.ID)
 	switch {
 	case carried != nil:
 		t = a.ofExchange[carried.Exchange]
@@ -143,9 +144,9 @@ func (a *attribution) send(e *sim.TraceEvent) *Task {
 
 // deliver begins the turn in which a node gets a message.
 func (a *attribution) deliver(e *sim.TraceEvent) {
-	world := friend.Of(a.world)
-	t, p := a.ofEvent[e.Cause], world.Packet(e.Cause)
-	carried := world.Requests().CarriedBy(e.Cause)
+	world := a.world
+	t, p := a.ofEvent[e.Cause], host.Of(world).PacketOf(e.Cause)
+	carried := host.Of(world).Requests().CarriedBy(e.Cause)
 	switch {
 	case t == nil:
 	case p == nil || p.SYN && !p.ACK:

@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -12,7 +13,7 @@ type Calls struct {
 }
 
 // CallsOf returns the calls of a run. An operation that the test has put into the history by itself has no events.
-func CallsOf(w *sim.World) Calls {
+func CallsOf(w *engine.World) Calls {
 	c := Calls{make(map[uint64]*sim.TraceEvent), make(map[uint64]*history.Operation)}
 	if w.Trace() == nil {
 		return c

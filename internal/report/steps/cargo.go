@@ -4,25 +4,26 @@ import (
 	"net/netip"
 	"sort"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
 
 // StatementsInTransit returns the SQL that the segments to and from databases carry or answer, by the events in which they
 // are sent. It is for those that do not arrive, of which the database has recorded nothing.
-func StatementsInTransit(w *sim.World) map[uint64]string {
-	world := friend.Of(w)
+func StatementsInTransit(w *engine.World) map[uint64]string {
+	world := w
 	statements := make(map[uint64]string)
 	sessions := make(map[[2]netip.AddrPort]*tappedSession)
 	for i := range w.Trace().Events {
 		e := &w.Trace().Events[i]
-		p := world.Packet(e.ID)
+		p := host.Of(world).PacketOf(e.ID)
 		if e.Kind != sim.SendEvent || p == nil || p.Data == nil && !p.SYN {
 			continue
 		}
-		ends, isAnswer := [2]netip.AddrPort{p.From, p.To}, world.Database(int(e.Node)) != nil
+		ends, isAnswer := [2]netip.AddrPort{p.From, p.To}, host.Of(world).Database(int(e.Node)) != nil
 		if isAnswer {
 			ends = [2]netip.AddrPort{p.To, p.From}
 		}

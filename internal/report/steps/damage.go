@@ -4,7 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
@@ -24,13 +25,13 @@ type DamagedFile struct {
 }
 
 // DamageOf returns what the crash or halt in an event of a recorded run has done to the disk of its node.
-func DamageOf(w *sim.World, crash uint64) Damage {
+func DamageOf(w *engine.World, crash uint64) Damage {
 	var damage Damage
 	var file DamagedFile
 	events := w.Trace().Events
 	// Only the messages that the node had not handled yet come between a crash and its damage.
 	for i := int(crash); i < len(events) && (events[i].Kind == sim.DropEvent || events[i].Cause == crash); i++ {
-		o := friend.Of(w).DiskOperation(events[i].ID)
+		o := record.Of(w).DiskOperation(events[i].ID)
 		if o == nil {
 			continue
 		}

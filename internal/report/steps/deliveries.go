@@ -4,7 +4,8 @@ import (
 	"net/netip"
 	"sort"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
 )
@@ -27,11 +28,11 @@ type delivery struct {
 
 func endOf(p *tcp.Packet) uint64 { return p.Seq + uint64(max(p.Bytes, 1)) }
 
-func deliveriesOf(w *sim.World) deliveries {
+func deliveriesOf(w *engine.World) deliveries {
 	all, reach := make(deliveries), make(map[flow]uint64)
 	for i := range w.Trace().Events {
 		e := &w.Trace().Events[i]
-		p := friend.Of(w).Packet(e.Cause)
+		p := host.Of(w).PacketOf(e.Cause)
 		if e.Kind == sim.DeliverEvent && p != nil && p.Datagram == nil && (p.Bytes > 0 || p.SYN) {
 			f := flow{p.From, p.To, p.SYN}
 			reach[f] = max(reach[f], endOf(p))

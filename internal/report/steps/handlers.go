@@ -5,9 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -21,7 +22,7 @@ type Step struct {
 	Event   *sim.TraceEvent // that began it; of an outside call, the first that it made
 	Order   uint64          // the ID of the event with which it took effect: a message may wait in a mailbox
 	Kind    string          // inside the envelope that it receives, or ""
-	Timer   friend.Timer
+	Timer   record.Timer
 	Clock   string // what it has read on a clock that is wrong
 
 	Handler int    // the number of the call of its code among those of the run, from 1; 0 if no code runs
@@ -85,7 +86,7 @@ type Run struct {
 }
 
 // Handlers returns the steps of a run, of which there are none unless it is recorded.
-func Handlers(w *sim.World) *Run {
+func Handlers(w *engine.World) *Run {
 	run := &Run{
 		Of: make(map[uint64]*Step), Reporter: make(map[*sketch.Report]*Step),
 		Arrival: make(map[uint64]*sim.TraceEvent), Drop: make(map[uint64]*sim.TraceEvent),
@@ -93,7 +94,7 @@ func Handlers(w *sim.World) *Run {
 	if w.Trace() == nil {
 		return run
 	}
-	recording := friend.Of(w).Sketches()
+	recording := record.Of(w).Sketches
 	g := grouper{
 		Run: run, world: w, handlers: recording.Handlers, reports: recording.Reports, kinds: recording.Kinds,
 		acting: make(map[sim.NodeID]*Step), states: make(map[sim.NodeID]*sketch.Value),
@@ -111,7 +112,7 @@ func Handlers(w *sim.World) *Run {
 // A grouper goes through the events of a trace, and through what was recorded beside them.
 type grouper struct {
 	*Run
-	world    *sim.World
+	world    *engine.World
 	handlers []sketch.Handler // that have not ended
 	ended    int              // how many have
 	reports  []*sketch.Report // that are still to come
@@ -161,7 +162,7 @@ func (g *grouper) begin(trigger Trigger, e *sim.TraceEvent) *Step {
 	state := g.states[e.Node]
 	s := &Step{
 		Trigger: trigger, Client: g.world.Client(e.Node) > 0,
-		Drawn: friend.Of(g.world).Sketches().Drawn[int(e.Node)],
+		Drawn: record.Of(g.world).Sketches.Drawn[int(e.Node)],
 		Node:  e.Node, At: e.At, Event: e, Order: e.ID, Previous: state, Before: state, After: state,
 	}
 	g.Steps = append(g.Steps, s)
@@ -185,8 +186,8 @@ func (g *grouper) addDelivery(e *sim.TraceEvent) {
 }
 
 func (g *grouper) addTimer(e *sim.TraceEvent) {
-	timer, setter := friend.Of(g.world).Fired(e.ID), g.Of[e.Cause]
-	if timer.Name == friend.DiskWait && setter != nil {
+	timer, setter := record.Of(g.world).Fired(e.ID), g.Of[e.Cause]
+	if timer.Name == engine.DiskWait && setter != nil {
 		// A process that has waited for its disk goes on with its step, as the handler of a state machine does.
 		g.current, g.Of[e.ID] = setter, setter
 	} else {
@@ -197,7 +198,7 @@ func (g *grouper) addTimer(e *sim.TraceEvent) {
 }
 
 func (g *grouper) addCrash(e *sim.TraceEvent) {
-	_, interrupts := slices.BinarySearch(friend.Of(g.world).Interruptions(), e.ID)
+	_, interrupts := slices.BinarySearch(record.Of(g.world).Interruptions(), e.ID)
 	last, cause := g.acting[e.Node], g.Of[e.Cause]
 	switch {
 	case interrupts && last != nil:
@@ -235,7 +236,7 @@ func (g *grouper) addAct(s *Step, e *sim.TraceEvent) {
 }
 
 func (g *grouper) addDiskCall(e *sim.TraceEvent) {
-	s, call := g.author(e), friend.Of(g.world).DiskOperation(e.ID)
+	s, call := g.author(e), record.Of(g.world).DiskOperation(e.ID)
 	g.addAct(s, e)
 	s.Writes = s.Writes || ChangesDisk(call)
 	s.DiskFault = s.DiskFault || IsDiskFault(call)

@@ -4,7 +4,8 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
 
@@ -19,7 +20,7 @@ type Life struct {
 }
 
 // Lives returns those of the servers of a recorded run up to a time, in the order in which they began.
-func Lives(w *sim.World, until time.Duration) (lives []*Life) {
+func Lives(w *engine.World, until time.Duration) (lives []*Life) {
 	latest, versions := make(map[sim.NodeID]*Life), make(map[sim.NodeID]string)
 	events := w.Trace().Events
 	for i := range events {
@@ -33,11 +34,11 @@ func Lives(w *sim.World, until time.Duration) (lives []*Life) {
 			delete(versions, e.Node)
 		case life == nil:
 		case e.Kind == sim.FaultEvent:
-			version, ok := friend.Of(w).NewVersion(e.ID)
+			version, ok := host.Of(w).NewVersion(e.ID)
 			if ok {
 				versions[e.Node] = strconv.Itoa(version)
 			}
-		case e.Kind == sim.NoteEvent && e.Name != friend.SQL && e.Detail != friend.ProgramEnded:
+		case e.Kind == sim.NoteEvent && e.Name != host.SQL && e.Detail != host.ProgramEnded:
 			life.Output = append(life.Output, e)
 		case e.Kind == sim.HaltEvent && e.Name != "kill" && e.Name != "stop":
 			life.Ended, life.Exit = e.At, e.Detail

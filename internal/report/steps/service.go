@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -70,8 +70,8 @@ type Action struct {
 
 	Text        string
 	Exchange    *Exchange
-	Statement   *friend.Statement
-	Transaction *friend.Transaction
+	Statement   *host.Statement
+	Transaction *host.Transaction
 	Disk        []*simdisk.Operation // with nothing else between them
 	Write       *requests.Write
 	Port        uint16 // to which a connection was asked for

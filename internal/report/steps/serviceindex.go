@@ -4,8 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -40,7 +43,7 @@ type clientCall struct {
 	task      *Task
 }
 
-func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
+func newServiceIndex(w *engine.World, until time.Duration) *serviceIndex {
 	x := &serviceIndex{
 		events: w.Trace().Events, until: until,
 		exchanges: make(map[uint64]*Exchange), statements: make(map[uint64]*Action), calls: make(map[uint64]*clientCall),
@@ -49,25 +52,25 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 		struck: make(map[uint64]bool), missing: make(map[uint64][]*sim.TraceEvent), deliveries: deliveriesOf(w),
 		inTransit: StatementsInTransit(w), inReset: make(map[uint64]bool), heard: make(map[uint64]bool),
 	}
-	world := friend.Of(w)
-	for _, recorded := range world.Requests().Exchanges() {
+	world := w
+	for _, recorded := range host.Of(world).Requests().Exchanges() {
 		exchange := newExchange(recorded, until)
 		for _, m := range recorded.Messages() {
 			x.exchanges[m.Event] = exchange
 		}
 	}
-	for _, write := range world.Requests().Writes() {
+	for _, write := range host.Of(world).Requests().Writes() {
 		x.writes[write.After] = append(x.writes[write.After], write)
 	}
-	for _, wait := range world.DiskWaits() {
+	for _, wait := range host.Of(world).DiskWaits() {
 		x.waitsAfter[wait.After] = append(x.waitsAfter[wait.After], wait)
 	}
-	for _, m := range world.MissingFiles() {
+	for _, m := range host.Of(world).MissingFiles() {
 		look := &sim.TraceEvent{ID: m.After, Cause: m.Cause, At: m.At, Node: m.Node, Detail: m.Path}
 		x.missing[m.After] = append(x.missing[m.After], look)
 	}
 	for _, id := range w.Servers() {
-		database := world.Database(int(id))
+		database := host.Of(world).Database(int(id))
 		if database != nil {
 			x.addStatements(database.Transactions())
 		}
@@ -78,7 +81,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 			x.fates[e.Cause] = e
 		}
 		if e.Kind == sim.FaultEvent {
-			x.struck[world.Injection(e.ID).After] = true
+			x.struck[record.Of(world).Injection(e.ID).After] = true
 		}
 		if e.Kind == sim.FaultEvent && e.Name == "reset" {
 			x.inReset[e.Cause] = true
@@ -91,7 +94,7 @@ func newServiceIndex(w *sim.World, until time.Duration) *serviceIndex {
 	return x
 }
 
-func (x *serviceIndex) addStatements(transactions []*friend.Transaction) {
+func (x *serviceIndex) addStatements(transactions []*host.Transaction) {
 	for _, t := range transactions {
 		for i, id := range t.Events {
 			a := actionOf(Queries, &x.events[id-1])
@@ -137,6 +140,6 @@ func asksNobody(op *history.Operation) bool {
 	if op == nil {
 		return false
 	}
-	_, ofHTTP := op.Input.(friend.Request)
+	_, ofHTTP := op.Input.(runner.Request)
 	return ofHTTP && op.Outcome == history.OK && op.Call == op.Return
 }

@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/internal/tcp"
 	"seedbed.example/sim"
@@ -23,7 +25,7 @@ type serviceReader struct {
 	service Service
 	origin  time.Duration
 
-	ofTransaction map[*friend.Transaction]*Task
+	ofTransaction map[*host.Transaction]*Task
 	lastRequest   map[sim.NodeID]*Task
 	versions      map[sim.NodeID]string     // with which programs start next
 	arrivals      map[uint64][]*Action      // that are added after an event
@@ -40,13 +42,13 @@ type diskWait struct {
 }
 
 // ReadService returns the tasks of a recorded run up to a time. Origin is when its service was ready.
-func ReadService(w *sim.World, origin, until time.Duration) *Service {
+func ReadService(w *engine.World, origin, until time.Duration) *Service {
 	if w.Trace() == nil {
 		return new(Service)
 	}
 	r := &serviceReader{
 		attribution: newAttribution(w), serviceIndex: newServiceIndex(w, until), origin: origin,
-		ofTransaction: make(map[*friend.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
+		ofTransaction: make(map[*host.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
 		versions: make(map[sim.NodeID]string), arrivals: make(map[uint64][]*Action), diskWaits: make(map[sim.NodeID][]diskWait),
 		awaited: make(map[*sim.TraceEvent]bool), directories: make(map[string]bool),
 	}
@@ -106,7 +108,7 @@ func (r *serviceReader) read(e *sim.TraceEvent) {
 		r.ofEvent[e.ID] = r.send(e)
 		r.readSend(e)
 	case sim.DeliverEvent:
-		if !r.deliveries.needless(friend.Of(r.world).Packet(e.Cause), e.ID) {
+		if !r.deliveries.needless(host.Of(r.world).PacketOf(e.Cause), e.ID) {
 			r.deliver(e)
 		}
 	case sim.TimerEvent:
@@ -122,7 +124,7 @@ func (r *serviceReader) read(e *sim.TraceEvent) {
 	case sim.NoteEvent, sim.RoleEvent:
 		r.readNote(e)
 	case sim.DiskEvent:
-		r.readDisk(e, friend.Of(r.world).DiskOperation(e.ID), r.woken)
+		r.readDisk(e, record.Of(r.world).DiskOperation(e.ID), r.woken)
 	case sim.BootEvent:
 		if !r.isClient(e.Node) {
 			r.ofTurn[e.ID] = r.begin(textAction(Starts, e, r.versions[e.Node]))
@@ -244,7 +246,7 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 	a := r.statements[e.ID]
 	if a == nil {
 		// A database logs only its start, which has an action of its own, as an exit has.
-		if !r.isDatabase(e.Node) && (e.Detail != friend.ProgramEnded || !r.halting[e.Cause]) {
+		if !r.isDatabase(e.Node) && (e.Detail != host.ProgramEnded || !r.halting[e.Cause]) {
 			r.add(r.taskOf(e), textAction(Prints, e, LimitLine(e.Detail)))
 		}
 		return
@@ -300,8 +302,8 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	if t == nil {
 		return
 	}
-	world := friend.Of(r.world)
-	p := world.Packet(e.ID)
+	world := r.world
+	p := host.Of(world).PacketOf(e.ID)
 	a := actionOf(Sends, e)
 	end := r.fates[e.ID]
 	if end != nil && end.Kind == sim.DropEvent {
@@ -325,7 +327,7 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	case a.Lost != "" && end.At > e.At && !p.SYN && !r.asksDatabase(e.ID):
 		return // its receiver is down or resets it, which has a line of its own
 	case a.Lost != "" || e.Effect != "" && r.holdsUp(e, p):
-		a.Kind, a.Carried, a.Text = Misses, world.Requests().CarriedBy(e.ID), r.inTransit[e.ID]
+		a.Kind, a.Carried, a.Text = Misses, host.Of(world).Requests().CarriedBy(e.ID), r.inTransit[e.ID]
 		a.Delay = 0
 		if a.Lost == "" {
 			arrival := r.deliveries.first(p)
@@ -358,9 +360,9 @@ func (r *serviceReader) refusesStatement(reset *sim.TraceEvent) bool {
 		return false
 	}
 	// A statement that was carried out may be sent again because its acknowledgment was lost.
-	world := friend.Of(r.world)
-	statement := world.Packet(delivery.Cause)
-	answers := world.Packet(reset.ID).To == statement.From
+	world := r.world
+	statement := host.Of(world).PacketOf(delivery.Cause)
+	answers := host.Of(world).PacketOf(reset.ID).To == statement.From
 	return answers && !r.deliveries.needless(statement, delivery.ID) && !r.heard[delivery.ID]
 }
 
@@ -376,7 +378,7 @@ func (r *serviceReader) opens(event uint64) bool {
 	if event == 0 {
 		return false
 	}
-	p := friend.Of(r.world).Packet(r.events[event-1].Cause)
+	p := host.Of(r.world).PacketOf(r.events[event-1].Cause)
 	return p != nil && p.SYN && !p.ACK
 }
 
@@ -403,11 +405,11 @@ func (r *serviceReader) readEnd(e *sim.TraceEvent) {
 func isSignal(e *sim.TraceEvent) bool { return e.Kind == sim.FaultEvent && e.Name == "signal" }
 
 func (r *serviceReader) readFault(e *sim.TraceEvent) {
-	if e.Name == friend.Stale { // it changes nothing, so the attempts around it are repetitions
+	if e.Name == host.Stale { // it changes nothing, so the attempts around it are repetitions
 		return
 	}
 	r.afterFault = true
-	version, ok := friend.Of(r.world).NewVersion(e.ID)
+	version, ok := host.Of(r.world).NewVersion(e.ID)
 	if ok {
 		r.versions[e.Node] = strconv.Itoa(version)
 	}

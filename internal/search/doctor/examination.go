@@ -6,17 +6,18 @@ import (
 	"os/exec"
 
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
 // An Examination checks that runs of a seed are always the same.
 type Examination struct {
-	Scenario *scenarios.Scenario
-	Config   scenarios.Config // of every run; its seed is ignored
-	From     uint64           // the first seed
-	Seeds    uint64           // the number of seeds
+	Scenario *runner.Scenario
+	Config   runner.Config // of every run; its seed is ignored
+	From     uint64        // the first seed
+	Seeds    uint64        // the number of seeds
 
 	// Command returns a command that runs a batch in another process, usually this
 	// program, and prints a [Line] for each run. If it is nil, all runs are made in
@@ -73,7 +74,7 @@ func (e Examination) compareInProcess(ctx context.Context, report *Report) (firs
 			e.FirstRun(Line{Seed: config.Seed, Hash: a.hash})
 		}
 		if a.hash != b.hash || plain.Hash != a.runHash {
-			if plain.World.HasMachines() {
+			if host.Of(plain.World).HasMachines() {
 				e.StopClock = nil // machines have a clock of their own
 			}
 			report.Finding, err = e.examine(ctx, config, "in this process", plain.Hash, a, b)
@@ -134,7 +135,7 @@ const pairs = 10
 // examine makes the finding for a seed whose runs differ. Plain is the hash of a
 // run that was not recorded, a and b are two recordings; they are 0 and nil if the
 // difference was found in another process.
-func (e Examination) examine(ctx context.Context, config scenarios.Config, where string, plain sim.Hash, a, b *recording) (*Finding, error) {
+func (e Examination) examine(ctx context.Context, config runner.Config, where string, plain sim.Hash, a, b *recording) (*Finding, error) {
 	f := &Finding{Seed: config.Seed, SeedText: fmt.Sprint(config.Seed), Where: where}
 	var early []sim.Hash // the very first runs, if state kept between runs can show in them
 	if e.Command == nil && config.Seed == e.From {
@@ -171,7 +172,7 @@ func (e Examination) examine(ctx context.Context, config scenarios.Config, where
 }
 
 // alwaysUnrecorded reports whether all runs that are not recorded have this hash.
-func (e Examination) alwaysUnrecorded(ctx context.Context, config scenarios.Config, hash sim.Hash) bool {
+func (e Examination) alwaysUnrecorded(ctx context.Context, config runner.Config, hash sim.Hash) bool {
 	for range sampleRuns {
 		result, err := executor.Run(ctx, e.Scenario, config)
 		if err != nil || result.Hash != hash {

@@ -11,8 +11,8 @@ import (
 	"testing/synctest"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/scenarios"
 )
 
 // TestMain lets this program make the runs of a planted scenario in another
@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	run := func() {
-		if err := b.Run(context.Background(), allPlanted[i].scenario(messages), scenarios.Config{}, func(l doctor.Line) { fmt.Println(l) }); err != nil {
+		if err := b.Run(context.Background(), allPlanted[i].scenario(messages), runner.Config{}, func(l doctor.Line) { fmt.Println(l) }); err != nil {
 			panic(err)
 		}
 	}

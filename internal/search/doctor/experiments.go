@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"strings"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -38,7 +38,7 @@ type Batch struct {
 }
 
 // Run makes the runs and passes the result of each to take.
-func (b Batch) Run(ctx context.Context, s *scenarios.Scenario, config scenarios.Config, take func(Line)) error {
+func (b Batch) Run(ctx context.Context, s *runner.Scenario, config runner.Config, take func(Line)) error {
 	for seed := range b.Seeds {
 		config.Seed = b.From + seed
 		for range b.Times {

@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -168,11 +168,11 @@ func (f sideEffect) String() string { f(); return "called" }
 
 // scenario returns a scenario with two nodes. The first sends messages to the
 // second, ten times.
-func (p planted) scenario(messages func(env sim.Env) []string) *scenarios.Scenario {
-	return &scenarios.Scenario{ID: "planted", Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+func (p planted) scenario(messages func(env sim.Env) []string) *runner.Scenario {
+	return &runner.Scenario{ID: "planted", Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 		w.AddNode("sender", func() sim.Node { return &sender{messages: messages} })
 		w.AddNode("receiver", func() sim.Node { return &sender{} })
-		return scenarios.Setup{Faults: "calm", Span: time.Second}
+		return runner.Setup{Faults: "calm", Span: time.Second}
 	}}
 }
 

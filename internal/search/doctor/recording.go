@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"hash/fnv"
 	"regexp"
-
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -24,7 +23,7 @@ type recording struct {
 	natives  map[string]child.Native // by the names of their machines
 }
 
-func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (*recording, error) {
+func record(ctx context.Context, s *runner.Scenario, config runner.Config) (*recording, error) {
 	config.Record, config.Calls = true, true
 	result, err := executor.Run(ctx, s, config)
 	if err != nil {
@@ -33,10 +32,10 @@ func record(ctx context.Context, s *scenarios.Scenario, config scenarios.Config)
 	return newRecording(result), nil
 }
 
-func newRecording(result *scenarios.Result) *recording {
+func newRecording(result *runner.Result) *recording {
 	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
-	r.natives = friend.Of(result.World).Children().Natives
-	if r.machines = result.World.HasMachines(); r.machines {
+	r.natives = host.Of(result.World).Children().Natives
+	if r.machines = host.Of(result.World).HasMachines(); r.machines {
 		r.maskLogs()
 	}
 	for _, v := range result.Violations {
@@ -77,7 +76,7 @@ func (r *recording) digest() sim.Hash {
 // Hash runs a scenario once and returns a hash of its whole trace and its
 // verdict. Unlike [sim.World.Hash] it includes the contents of messages. Equal
 // runs have equal hashes in every process.
-func Hash(ctx context.Context, s *scenarios.Scenario, config scenarios.Config) (sim.Hash, error) {
+func Hash(ctx context.Context, s *runner.Scenario, config runner.Config) (sim.Hash, error) {
 	config.Record, config.Calls = true, true
 	result, err := s.Run(ctx, config) // not executor.Run, whose timers need the real clock
 	if err != nil {

@@ -4,23 +4,23 @@ import (
 	"sync/atomic"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
 // coin is a scenario with one node that tosses a coin. A run fails if it begins
 // with seven heads. With the mistake coin.spin, a run that begins with three
 // heads does not end while spinning is true.
-func coin(spinning *atomic.Bool) *scenarios.Scenario {
-	return &scenarios.Scenario{
+func coin(spinning *atomic.Bool) *runner.Scenario {
+	return &runner.Scenario{
 		ID:         "coin",
 		Summary:    "a node that tosses a coin",
-		Parameters: []scenarios.Parameter{scenarios.Nodes(1, 1, 1), scenarios.Faults("calm")},
+		Parameters: []runner.Parameter{runner.Nodes(1, 1, 1), runner.Faults("calm")},
 		Mistakes:   []mistake.Mistake{{ID: "coin.spin"}},
-		Build: func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		Build: func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 			w.AddNode("node 1", func() sim.Node { return &tosser{w: w, spins: mistake != "", spinning: spinning} })
-			return scenarios.Setup{Span: time.Second}
+			return runner.Setup{Span: time.Second}
 		},
 	}
 }

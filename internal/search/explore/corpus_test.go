@@ -11,14 +11,14 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 // saveRepro writes the repro of a run of the scenario coin to dir, after change.
 func saveRepro(t *testing.T, dir, name string, seed uint64, change func(r *store.Repro)) {
 	t.Helper()
-	result, err := coin(nil).Run(t.Context(), scenarios.Config{Seed: seed})
+	result, err := coin(nil).Run(t.Context(), runner.Config{Seed: seed})
 	if err != nil {
 		t.Fatal(err)
 	}

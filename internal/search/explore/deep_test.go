@@ -11,19 +11,22 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
 
-func flawedWorld(name string) func(*sim.World) scenarios.Setup {
-	return flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })].Flawed
+func flawedWorld(name string) func(*sim.World) runner.Setup {
+	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
+	build := scenarios.New(name, flaw.Flawed).Inner().Build
+	return func(w *sim.World) runner.Setup { return build(w, nil, "") }
 }
 
 // firstDeepFailure returns nil if so many runs of the default search have none.
-func firstDeepFailure(t *testing.T, s *scenarios.Scenario, runs uint64) *scenarios.Result {
+func firstDeepFailure(t *testing.T, s *runner.Scenario, runs uint64) *runner.Result {
 	for seed := range runs {
-		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		r, err := s.Run(t.Context(), runner.Config{Seed: seed, Mixed: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,7 +40,7 @@ func firstDeepFailure(t *testing.T, s *scenarios.Scenario, runs uint64) *scenari
 // Timed faults find these once in many thousands of runs, or never.
 func TestDeepFlawsAreFoundAndShrinkToPlainFaults(t *testing.T) {
 	for name, runs := range map[string]uint64{"raft-membership": 800, "vr-state-transfer": 3000, "redlock-late-write": 600} {
-		s := scenarios.New(name, flawedWorld(name))
+		s := runner.New(name, flawedWorld(name))
 		found := firstDeepFailure(t, s, runs)
 		if found == nil {
 			t.Fatalf("%s holds in %d runs", name, runs)
@@ -57,7 +60,7 @@ func TestDeepFlawsAreFoundAndShrinkToPlainFaults(t *testing.T) {
 
 func TestFailureThatNeedsALongDelayNamesTheSettingThatRulesItOut(t *testing.T) {
 	world := flawedWorld("redlock-late-write")
-	s := scenarios.New("unbounded", world)
+	s := runner.New("unbounded", world)
 	shrunk, err := shrinker.Shrink{Scenario: s}.From(t.Context(), firstDeepFailure(t, s, 600))
 	if err != nil {
 		t.Fatal(err)
@@ -73,7 +76,7 @@ func TestFailureThatNeedsALongDelayNamesTheSettingThatRulesItOut(t *testing.T) {
 		t.Errorf("the report does not name the setting:\n%s", report)
 	}
 
-	bounded := scenarios.New("bounded", func(w *sim.World) scenarios.Setup {
+	bounded := runner.New("bounded", func(w *sim.World) runner.Setup {
 		setup := world(w)
 		setup.MaxDelay = time.Second
 		return setup
@@ -81,4 +84,23 @@ func TestFailureThatNeedsALongDelayNamesTheSettingThatRulesItOut(t *testing.T) {
 	if r := firstDeepFailure(t, bounded, 600); r != nil {
 		t.Errorf("seed %d fails with a bound far below the lease", r.Config.Seed)
 	}
+}
+
+func TestSweepAppendsToATornRecord(t *testing.T) {
+	s := runner.New("snaplog", flawedWorld("snaplog-torn-tail"))
+	run := func(config runner.Config) *runner.Result {
+		result, err := s.Run(t.Context(), config)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return result
+	}
+	calm := run(runner.Config{Plan: faults.Plan{}, Sweep: 2, Mixed: true})
+	for _, plan := range slices.Concat(calm.Places...) {
+		tears := slices.ContainsFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "powerloss" })
+		if tears && len(plan) >= 3 && run(runner.Config{Plan: plan}).Verdict == checkers.Violated {
+			return
+		}
+	}
+	t.Errorf("all plans of %d places hold", len(calm.Places))
 }

@@ -7,7 +7,7 @@ import (
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Define returns the description of a hunt.
@@ -23,14 +23,14 @@ func (h *Hunt) Define() store.HuntSpec {
 }
 
 // HuntOf returns the hunt with a description, for one of the known scenarios.
-func HuntOf(s store.HuntSpec, known []*scenarios.Scenario) (h Hunt, err error) {
+func HuntOf(s store.HuntSpec, known []*runner.Scenario) (h Hunt, err error) {
 	h = Hunt{Config: s.Config(), Strategy: s.Strategy, Depth: s.Depth, Domains: s.Domains, From: s.From, isPart: true}
 	if s.Ignore != "" {
 		if h.Ignore, err = regexp.Compile(s.Ignore); err != nil {
 			return h, fmt.Errorf("ignore: %w", err)
 		}
 	}
-	if h.Scenario, err = scenarios.Find(known, s.Scenario); err != nil {
+	if h.Scenario, err = runner.Find(known, s.Scenario); err != nil {
 		return h, err
 	}
 	return h, h.Scenario.Check(h.Config)

@@ -15,7 +15,7 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 func drawHuntSpec(t *rapid.T) store.HuntSpec {
@@ -36,7 +36,7 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		of, spec reflect.Type
 		others   string
 	}{
-		{reflect.TypeFor[scenarios.Config](), reflect.TypeFor[runspec.RunSpec](),
+		{reflect.TypeFor[runner.Config](), reflect.TypeFor[runspec.RunSpec](),
 			"Source Record Calls Cover Decisions Monitor Sweep"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
@@ -77,7 +77,7 @@ func TestHuntIsTheSameWhenItIsResumedOrDivided(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		spec := drawHuntSpec(rt)
 		sent := spectest.ViaJSON(rt, spec) // as a fleet does
-		h, err := HuntOf(sent, []*scenarios.Scenario{spectest.Echo()})
+		h, err := HuntOf(sent, []*runner.Scenario{spectest.Echo()})
 		if err != nil {
 			rt.Fatal(err)
 		}

@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -67,8 +67,8 @@ func (n *watcher) Receive(from sim.NodeID, _ sim.Message) {
 
 func (n *watcher) State() uint64 { return uint64(n.gaps) }
 
-func watchers(setup scenarios.Setup) *scenarios.Scenario {
-	return scenarios.New("watchers", func(w *sim.World) scenarios.Setup {
+func watchers(setup runner.Setup) *runner.Scenario {
+	return runner.New("watchers", func(w *sim.World) runner.Setup {
 		issued := make(map[uint64]bool)
 		for _, name := range []string{"a", "b", "c"} {
 			w.AddNode(name, func() sim.Node { return &watcher{world: w, issued: issued} })
@@ -77,10 +77,10 @@ func watchers(setup scenarios.Setup) *scenarios.Scenario {
 	})
 }
 
-func randomSetup(seed uint64) scenarios.Setup {
+func randomSetup(seed uint64) runner.Setup {
 	d := choice.NewStream(choice.Seed(seed), "test", "setup")
 	profiles := strings.Fields("mix mix mix swarm chaos rolling crash network recovery connection")
-	setup := scenarios.Setup{
+	setup := runner.Setup{
 		Faults: profiles[d.N(uint64(len(profiles)))], Span: time.Second, MaxDown: int(d.N(3)), Reliable: []sim.NodeID{1}[:d.N(2)],
 		Without: []string{"slow"}, // which would look like a delay
 	}
@@ -99,12 +99,12 @@ func randomSetup(seed uint64) scenarios.Setup {
 }
 
 // effectsOf returns what has happened in a recorded run. It looks at the events, and knows nothing of the kinds of fault.
-func effectsOf(r *scenarios.Result) map[string]sim.TraceEvent {
+func effectsOf(r *runner.Result) map[string]sim.TraceEvent {
 	events := r.World.Trace().Events
 	effects := make(map[string]sim.TraceEvent)
 	delivered, paused := make(map[uint64]bool), make(map[sim.NodeID]bool)
 	if r.Config.Steps != nil {
-		for _, step := range friend.Of(r.World).Taken() {
+		for _, step := range conduct.Of(r.World).Taken() {
 			if step.Late {
 				effects["pause"] = events[step.Event-1]
 			}
@@ -129,7 +129,7 @@ func effectsOf(r *scenarios.Result) map[string]sim.TraceEvent {
 			effects["duplicate"] = e
 		case e.Kind == sim.DeliverEvent:
 			delivered[e.Cause] = true
-			mayWait := paused[e.Node] || r.Config.Steps != nil && !slices.Contains(friend.Of(r).Shape().Without, "pause")
+			mayWait := paused[e.Node] || r.Config.Steps != nil && !slices.Contains(r.Shape().Without, "pause")
 			if !mayWait && e.At-events[e.Cause-1].At > 30*time.Millisecond {
 				effects["delay"] = e
 			}
@@ -144,7 +144,7 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 	for _, seed := range slow.Seeds(6, 120) {
 		setup := randomSetup(seed)
 		s := watchers(setup)
-		audit := func(maker string, r *scenarios.Result) {
+		audit := func(maker string, r *runner.Result) {
 			mutex.Lock()
 			defer mutex.Unlock()
 			seen[maker]++
@@ -156,7 +156,7 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 				}
 			}
 		}
-		record := func(maker string, config scenarios.Config) {
+		record := func(maker string, config runner.Config) {
 			config.Record = true
 			r, err := s.Run(t.Context(), config)
 			if err != nil {
@@ -171,8 +171,8 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 		}
 		for _, id := range slices.DeleteFunc(ids, func(id string) bool { return id == "replay" }) {
 			h := explore.Hunt{
-				Scenario: s, Config: scenarios.Config{Mixed: true, Record: true}, Strategy: id, From: 1000 * seed, Seeds: 50,
-				KeepGoing: true, Observe: func(r *scenarios.Result) { audit("strategy "+id, r) },
+				Scenario: s, Config: runner.Config{Mixed: true, Record: true}, Strategy: id, From: 1000 * seed, Seeds: 50,
+				KeepGoing: true, Observe: func(r *runner.Result) { audit("strategy "+id, r) },
 			}
 			report, err := h.Run(t.Context())
 			if err != nil {
@@ -184,13 +184,13 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 
 			shrink := h.Shrink()
 			shrink.Runs, shrink.Haste = 200, 10
-			shrink.Smaller = func(r *scenarios.Result) { record("shrinker", r.Config) }
+			shrink.Smaller = func(r *runner.Result) { record("shrinker", r.Config) }
 			c, err := triage.Triage{Shrink: shrink}.Run(t.Context(), report.FirstFailure())
 			if err != nil {
 				t.Fatal(err)
 			}
 			record("shrinker", c.Result.Config)
-			listed := friend.Of(c.Result).Listed()
+			listed := c.Result.Listed()
 			if listed != c.Result {
 				record("stepshrinker", listed.Config)
 			}
@@ -210,10 +210,10 @@ func TestNoTraceHasAnEffectThatItsSetupExcludes(t *testing.T) {
 
 func TestExhaustiveSearchOfRandomNumbersMakesNoneEqual(t *testing.T) {
 	h := explore.Hunt{
-		Scenario: watchers(scenarios.Setup{Span: 100 * time.Millisecond}), Strategy: "exhaustive", Domains: []string{"rand"},
-		Config: scenarios.Config{Record: true, Plan: faults.Plan{}}, Seeds: 3000,
+		Scenario: watchers(runner.Setup{Span: 100 * time.Millisecond}), Strategy: "exhaustive", Domains: []string{"rand"},
+		Config: runner.Config{Record: true, Plan: faults.Plan{}}, Seeds: 3000,
 	}
-	h.Observe = func(r *scenarios.Result) {
+	h.Observe = func(r *runner.Result) {
 		if event, ok := effectsOf(r)["equal IDs"]; ok {
 			t.Errorf("%v, with %v", event, r.Config.Overrides)
 		}

@@ -10,8 +10,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/strategy"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -50,13 +50,13 @@ func (s *sender) Receive(from sim.NodeID, m sim.Message) {
 
 // letters is a scenario without parameters in which every run fails, so that a
 // report lists all runs.
-func letters() *scenarios.Scenario {
-	return &scenarios.Scenario{
+func letters() *runner.Scenario {
+	return &runner.Scenario{
 		ID: "letters",
-		Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 			w.AddNode("node 1", func() sim.Node { return &sender{} })
 			w.AddNode("node 2", func() sim.Node { return &sender{} })
-			return scenarios.Setup{Span: time.Second, Check: func() (checkers.Verdict, []checkers.Violation) {
+			return runner.Setup{Span: time.Second, Check: func() (checkers.Verdict, []checkers.Violation) {
 				return checkers.Violated, []checkers.Violation{{Checker: "all"}}
 			}}
 		},
@@ -64,7 +64,7 @@ func letters() *scenarios.Scenario {
 }
 
 // describe lists the deviations of a run.
-func describe(config scenarios.Config) string {
+func describe(config runner.Config) string {
 	var words []string
 	for _, o := range config.Overrides {
 		words = append(words, fmt.Sprint(o.Domain, " ", o.Subject, " ", o.Index, "=", o.Value))

@@ -6,7 +6,7 @@ import (
 	"os/exec"
 
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Fleet is a group of programs, on any machines, that make the runs of hunts together.
@@ -28,7 +28,7 @@ type Fleet interface {
 
 // A Worker says how a program makes runs for a fleet.
 type Worker struct {
-	Scenarios []*scenarios.Scenario
+	Scenarios []*runner.Scenario
 	Workers   int                                                  // as in [Hunt]
 	Process   func(ctx context.Context, scenario string) *exec.Cmd // as in [Hunt]
 	Log       func(format string, arguments ...any)                // for what it does

@@ -5,21 +5,21 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
 // careless returns a scenario whose client changes a message that is still on its way.
-func careless() *scenarios.Scenario {
-	return scenarios.New("careless", func(w *sim.World) scenarios.Setup {
+func careless() *runner.Scenario {
+	return runner.New("careless", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
 		w.Go("client", func(p *sim.Process) {
 			list := []int{1}
 			p.Send(server, list)
 			list[0]++
 		})
-		return scenarios.Setup{Faults: "calm", Span: time.Second}
+		return runner.Setup{Faults: "calm", Span: time.Second}
 	})
 }
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -40,11 +40,11 @@ func (n *alternating) State() sim.State {
 }
 
 // alternations is a scenario that fails when the count reaches limit.
-func alternations(limit uint64, reports bool) *scenarios.Scenario {
-	return &scenarios.Scenario{
+func alternations(limit uint64, reports bool) *runner.Scenario {
+	return &runner.Scenario{
 		ID:         "alternations",
-		Parameters: []scenarios.Parameter{scenarios.Nodes(2, 2, 2), scenarios.Faults("crash")},
-		Build: func(w *sim.World, _ scenarios.Values, _ string) scenarios.Setup {
+		Parameters: []runner.Parameter{runner.Nodes(2, 2, 2), runner.Faults("crash")},
+		Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
 			a := &alternation{}
 			for range 2 {
 				w.AddNode("node", func() sim.Node { return &alternating{a, reports} })
@@ -56,7 +56,7 @@ func alternations(limit uint64, reports bool) *scenarios.Scenario {
 					}
 				})
 			}
-			return scenarios.Setup{Span: time.Second}
+			return runner.Setup{Span: time.Second}
 		},
 	}
 }
@@ -106,7 +106,7 @@ func TestFirstGenerationOfGuidedSearchIsPlainSeeds(t *testing.T) {
 // hunt with an error.
 func TestGuidedSearchDoesNotNeedTheParameterNodes(t *testing.T) {
 	scenario := alternations(1000, true)
-	scenario.Parameters = []scenarios.Parameter{scenarios.Faults("chaos")}
+	scenario.Parameters = []runner.Parameter{runner.Faults("chaos")}
 	report := run(t, explore.Hunt{Scenario: scenario, Strategy: "guided", Seeds: 1500})
 	if kept := report.Figures[1].Value; kept < 5 {
 		t.Errorf("only %d runs were kept for mutation", kept)

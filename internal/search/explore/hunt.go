@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sabotage"
@@ -16,13 +15,13 @@ import (
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Hunt runs a scenario many times and looks for failures.
 type Hunt struct {
-	Scenario   *scenarios.Scenario
-	Config     scenarios.Config // of every run; the strategy sets the rest, such as the seed
+	Scenario   *runner.Scenario
+	Config     runner.Config    // of every run; the strategy sets the rest, such as the seed
 	From       uint64           // first seed
 	Seeds      uint64           // number of seeds, or max runs of a strategy; 0 means no limit
 	Strategy   string           // ID of one of [strategy.All]; "" runs one seed after another
@@ -51,7 +50,7 @@ type Hunt struct {
 	Test func() executor.TestState
 
 	// Observe, if not nil, is called with the result of each run that this process makes, from any goroutine.
-	Observe func(*scenarios.Result)
+	Observe func(*runner.Result)
 
 	// Progress, if not nil, is called after every run, in the order of the runs
 	// and from a single goroutine.
@@ -79,7 +78,7 @@ func (h Hunt) After(runs uint64) Hunt {
 }
 
 // general reports whether the scenario is one of this module that is meant to be run with any parameters.
-func (h *Hunt) general() bool { return friend.Of(h.Scenario).General() }
+func (h *Hunt) general() bool { return h.Scenario.General() }
 
 // runAfterCorpus runs all repro files of the corpus, and then hunts, unless one of them has failed.
 func (h Hunt) runAfterCorpus(ctx context.Context) (*Report, error) {
@@ -200,8 +199,8 @@ func (h *Hunt) outcomes(ctx context.Context, search strategy.Search, pool *execu
 func (h *Hunt) wants(number uint64) bool { return h.Seeds == 0 || number < h.Seeds }
 
 // limited yields those runs of a generation that the hunt wants. Number is that of the generation's first run.
-func (h *Hunt) limited(generation iter.Seq[scenarios.Config], number uint64) iter.Seq[scenarios.Config] {
-	return func(yield func(scenarios.Config) bool) {
+func (h *Hunt) limited(generation iter.Seq[runner.Config], number uint64) iter.Seq[runner.Config] {
+	return func(yield func(runner.Config) bool) {
 		for config := range generation {
 			number++
 			if !yield(config) || !h.wants(number) {

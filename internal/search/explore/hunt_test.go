@@ -13,10 +13,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 )
 
@@ -58,7 +58,7 @@ func TestHuntWithKeepGoingFindsAllFailures(t *testing.T) {
 	scenario := coin(nil)
 	var want []uint64
 	for seed := range uint64(500) {
-		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: 1000 + seed})
+		result, err := scenario.Run(t.Context(), runner.Config{Seed: 1000 + seed})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -142,7 +142,7 @@ func TestHuntReportsRunThatDoesNotEnd(t *testing.T) {
 	var spinning atomic.Bool
 	spinning.Store(true)
 	defer spinning.Store(false)
-	report := run(t, explore.Hunt{Scenario: coin(&spinning), Config: scenarios.Config{Mistake: "coin.spin"}, StuckAfter: time.Millisecond, Workers: 1})
+	report := run(t, explore.Hunt{Scenario: coin(&spinning), Config: runner.Config{Mistake: "coin.spin"}, StuckAfter: time.Millisecond, Workers: 1})
 	if !report.Stuck || len(report.Failures) != 1 {
 		t.Fatalf("stuck %v, failures %v", report.Stuck, report.Failures)
 	}
@@ -153,8 +153,8 @@ func TestHuntReportsRunThatDoesNotEnd(t *testing.T) {
 }
 
 func TestHuntWithUnknownMistakeReturnsError(t *testing.T) {
-	_, err := explore.Hunt{Scenario: coin(nil), Config: scenarios.Config{Mistake: "coin.edge"}, Seeds: 100}.Run(t.Context())
-	var unknown *scenarios.UnknownError
+	_, err := explore.Hunt{Scenario: coin(nil), Config: runner.Config{Mistake: "coin.edge"}, Seeds: 100}.Run(t.Context())
+	var unknown *runner.UnknownError
 	if !errors.As(err, &unknown) || unknown.Name != "coin.edge" {
 		t.Errorf("the error is %v", err)
 	}
@@ -163,7 +163,7 @@ func TestHuntWithUnknownMistakeReturnsError(t *testing.T) {
 // BenchmarkHunt measures a hunt of the raft scenario with one worker and with
 // one per core.
 func BenchmarkHunt(b *testing.B) {
-	raft, _ := builtin.Find("raft")
+	raft, _ := bundled.Find("raft")
 	for name, workers := range map[string]int{"1-worker": 1, "all-cores": 0} {
 		b.Run(name, func(b *testing.B) {
 			report, err := explore.Hunt{Scenario: raft, Seeds: uint64(b.N), Workers: workers, KeepGoing: true}.Run(b.Context())
@@ -178,8 +178,8 @@ func BenchmarkHunt(b *testing.B) {
 func TestCheckThatDoesNotEndIsUnknown(t *testing.T) {
 	never := make(chan struct{})
 	defer close(never)
-	slow := scenarios.New("slow", func(*sim.World) scenarios.Setup {
-		return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+	slow := runner.New("slow", func(*sim.World) runner.Setup {
+		return runner.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
 			waitForever(never)
 			return checkers.Holds, nil
 		}}
@@ -204,9 +204,9 @@ func TestStrategiesSayWhatTheyCouldNotDo(t *testing.T) {
 }
 
 func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
-	refusing := scenarios.New("refusing", func(w *sim.World) scenarios.Setup {
+	refusing := runner.New("refusing", func(w *sim.World) runner.Setup {
 		w.Go("client", func(p *sim.Process) { p.Invoke("ping").Failed() })
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	if report := run(t, explore.Hunt{Scenario: refusing, Seeds: 2}); !strings.Contains(report.Reason(),
 		"ever succeeded") {
@@ -215,11 +215,11 @@ func TestHuntInWhichEveryOperationFailsIsUnknown(t *testing.T) {
 }
 
 func TestIgnoredFailuresAreNoEvidence(t *testing.T) {
-	s := scenarios.New("orders", func(w *sim.World) scenarios.Setup {
+	s := runner.New("orders", func(w *sim.World) runner.Setup {
 		paid := sim.Choose(w, "paid orders", 0, 1)
 		w.Examined("orders were compared", paid)
 		w.Never("an order is lost", paid > 0)
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 	report, err := explore.Hunt{Scenario: s, Seeds: 20, Ignore: regexp.MustCompile("lost")}.Run(t.Context())
 	if err != nil {

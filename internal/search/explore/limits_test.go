@@ -8,24 +8,24 @@ import (
 	"testing/synctest"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
 // bySeed returns a scenario in which some seeds call a function while they build their world.
-func bySeed(special map[choice.Seed]func(*sim.World)) *scenarios.Scenario {
+func bySeed(special map[choice.Seed]func(*sim.World)) *runner.Scenario {
 	mark := func(source choice.Source) uint64 { return choice.NewStream(source, "test", "mark").N(1 << 40) }
 	byMark := make(map[uint64]func(*sim.World))
 	for seed, f := range special { //seedbed:allow it only fills another map
 		byMark[mark(seed)] = f
 	}
-	return scenarios.New("by seed", func(w *sim.World) scenarios.Setup {
+	return runner.New("by seed", func(w *sim.World) runner.Setup {
 		if f, ok := byMark[mark(w.Choices())]; ok {
 			f(w)
 		}
-		return scenarios.Setup{Faults: "calm"}
+		return runner.Setup{Faults: "calm"}
 	})
 }
 
@@ -78,12 +78,12 @@ func TestErrorComesWithTheFailuresBeforeIt(t *testing.T) {
 }
 
 func TestExhaustiveSearchKeepsTheSizesOfASetup(t *testing.T) {
-	scenario := scenarios.New("sizes", func(*sim.World) scenarios.Setup {
-		workload := scenarios.Workload{Clients: 5, Client: func(*scenarios.Client) {}}
-		return scenarios.Setup{Faults: "calm", Span: 3 * time.Second, Workload: workload}
+	scenario := runner.New("sizes", func(*sim.World) runner.Setup {
+		workload := runner.Workload{Clients: 5, Client: func(*runner.Client) {}}
+		return runner.Setup{Faults: "calm", Span: 3 * time.Second, Workload: workload}
 	})
-	var last scenarios.Values
-	observe := func(r *scenarios.Result) { last = r.Values }
+	var last runner.Values
+	observe := func(r *runner.Result) { last = r.Values }
 	report := run(t, explore.Hunt{Scenario: scenario, Strategy: "exhaustive", Workers: 1, Observe: observe})
 	if last["span"] != "3s" || last["clients"] != "5" || last["operations"] != "4" {
 		t.Errorf("the last run has %v", last)

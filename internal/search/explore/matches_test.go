@@ -8,8 +8,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -18,8 +18,8 @@ import (
 type Ping struct{}
 
 // pinger has a server that sends one message after 10 ms and writes a file, and another one that does nothing.
-func pinger() *scenarios.Scenario {
-	return scenarios.New("pinger", func(w *sim.World) scenarios.Setup {
+func pinger() *runner.Scenario {
+	return runner.New("pinger", func(w *sim.World) runner.Setup {
 		w.Serve("a", func(p *sim.Process) {
 			p.Sleep(10 * time.Millisecond)
 			p.Send(2, Ping{})
@@ -29,7 +29,7 @@ func pinger() *scenarios.Scenario {
 			p.Sleep(sim.MaxTime)
 		})
 		w.Serve("b", func(p *sim.Process) { p.Sleep(sim.MaxTime) })
-		return scenarios.Setup{Span: time.Second}
+		return runner.Setup{Span: time.Second}
 	})
 }
 
@@ -64,7 +64,7 @@ func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 		{faults.Entry{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: 1e6}}, "no goroutine of a machine"},
 		{faults.Entry{Fault: faults.Partition{Groups: [][]sim.NodeID{{1}}}}, ""},
 	} {
-		config := scenarios.Config{Plan: faults.Plan{c.entry}}
+		config := runner.Config{Plan: faults.Plan{c.entry}}
 		one, err := executor.Run(t.Context(), pinger(), config)
 		if err != nil {
 			t.Fatal(err)

@@ -8,11 +8,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +21,7 @@ import (
 func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 	for _, strategy := range []string{"", "any"} {
 		whole := explore.Hunt{
-			Scenario: builtin.CRDT(), Config: scenarios.Config{Mistake: "crdt.countedTwice"}, Strategy: strategy, From: 1000, Seeds: 60, KeepGoing: true,
+			Scenario: bundled.CRDT(), Config: runner.Config{Mistake: "crdt.countedTwice"}, Strategy: strategy, From: 1000, Seeds: 60, KeepGoing: true,
 		}
 		want := mustHunt(t, whole)
 		if len(want.Failures) < 3 {
@@ -30,7 +31,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 		copied := throughJSON(t, &definition)
 		parts := make(chan *explore.Part, 3)
 		for _, from := range []uint64{1040, 1000, 1020} {
-			part, err := explore.HuntOf(*copied, builtin.All())
+			part, err := explore.HuntOf(*copied, bundled.All())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -44,7 +45,7 @@ func TestPartsAddUpToTheWholeHunt(t *testing.T) {
 			Digest                     sim.Hash
 			Failures                   []store.Failure
 			Injected, Missed           map[string]int
-			Situations                 []sim.Situation
+			Situations                 []engine.Situation
 		}
 		summarize := func(r *explore.Report) summary {
 			return summary{r.Runs, r.Operations, r.Answered, r.Digest, throughJSON(t, r.Part()).Failures, r.Injected, r.Missed, r.Situations}

@@ -8,17 +8,17 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
 
-func renew(t *testing.T, r *store.Repro, s *scenarios.Scenario) *replayer.Replay {
+func renew(t *testing.T, r *store.Repro, s *runner.Scenario) *replayer.Replay {
 	t.Helper()
 	replay, err := replayer.Renew(t.Context(), r, replayer.Options{Scenario: s})
 	if err != nil {
@@ -40,7 +40,7 @@ func TestReleasedReprosShowTheirViolations(t *testing.T) {
 		same, translated, hunted := 0, 0, 0
 		for _, path := range paths {
 			repro := readRepro(t, path)
-			scenario, err := builtin.Find(repro.Scenario)
+			scenario, err := bundled.Find(repro.Scenario)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -71,7 +71,7 @@ func TestRealFixesAreFixed(t *testing.T) {
 	for i, path := range paths {
 		repro := readRepro(t, path)
 		repro.Mistake = ""
-		scenario, err := builtin.Find(repro.Scenario)
+		scenario, err := bundled.Find(repro.Scenario)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,8 +93,8 @@ type ledger struct {
 	declared, fixed bool
 }
 
-func (l ledger) scenario() *scenarios.Scenario {
-	return scenarios.New("ledger", func(w *sim.World) scenarios.Setup {
+func (l ledger) scenario() *runner.Scenario {
+	return runner.New("ledger", func(w *sim.World) runner.Setup {
 		moving := false
 		w.Serve("server", func(p *sim.Process) {
 			p.Always("no move is half done", l.fixed || !moving)
@@ -104,7 +104,7 @@ func (l ledger) scenario() *scenarios.Scenario {
 			moving = false
 			p.Sleep(sim.MaxTime)
 		})
-		setup := scenarios.Setup{Faults: "calm", Span: 10 * time.Millisecond}
+		setup := runner.Setup{Faults: "calm", Span: 10 * time.Millisecond}
 		if l.declared {
 			setup.Points = []string{l.point}
 		}
@@ -114,7 +114,7 @@ func (l ledger) scenario() *scenarios.Scenario {
 
 func TestSavedFailureIsReproducedRenewedOrFixed(t *testing.T) {
 	crash := faults.Point{Node: 1, Times: 1, Passes: "half", Then: "crash", Nodes: []sim.NodeID{1}, Lasts: 1000}
-	saved, err := executor.Run(t.Context(), ledger{point: "half", purpose: "move"}.scenario(), scenarios.Config{
+	saved, err := executor.Run(t.Context(), ledger{point: "half", purpose: "move"}.scenario(), runner.Config{
 		Plan: faults.Plan{{Fault: crash}}, Choices: choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "server move"}, Value: 1}},
 	})
@@ -149,7 +149,7 @@ func TestSavedFailureIsReproducedRenewedOrFixed(t *testing.T) {
 func TestPlantedMistakeThatNoLongerShowsIsNotFixed(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 	repro.Plan, repro.Overrides = nil, nil
-	if replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil ||
+	if replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false); err != nil ||
 		replay.Result.Verdict != checkers.Unknown {
 		t.Errorf("%v, %+v", err, replay)
 	}
@@ -159,17 +159,17 @@ func TestOldNamesOfPointsAreTranslated(t *testing.T) {
 	for id, old := range map[string]string{
 		"paxos": "value chosen, before anybody is told", "primarybackup": "view decided, before anybody is told",
 	} {
-		scenario, err := builtin.Find(id)
+		scenario, err := bundled.Find(id)
 		if err != nil {
 			t.Fatal(err)
 		}
 		point := faults.Point{Node: 1, Times: 1, Passes: old, Then: "pause", Nodes: []sim.NodeID{1}, Lasts: 1000}
 		plan := faults.Plan{{Fault: point}}
-		if _, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err == nil {
+		if _, err := executor.Run(t.Context(), scenario, runner.Config{Plan: plan}); err == nil {
 			t.Errorf("%s still has the point %q", id, old)
 		}
 		plan, _ = store.TranslatePlan(id, plan)
-		if _, err := executor.Run(t.Context(), scenario, scenarios.Config{Plan: plan}); err != nil {
+		if _, err := executor.Run(t.Context(), scenario, runner.Config{Plan: plan}); err != nil {
 			t.Errorf("%s: %v", id, err)
 		}
 	}
@@ -177,16 +177,16 @@ func TestOldNamesOfPointsAreTranslated(t *testing.T) {
 
 // The trace hash does not cover the contents of messages or of variables, so it can't show that a choice still applies.
 func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
-	guess := func(purpose string) *scenarios.Scenario {
-		return scenarios.New("guess", func(w *sim.World) scenarios.Setup {
+	guess := func(purpose string) *runner.Scenario {
+		return runner.New("guess", func(w *sim.World) runner.Setup {
 			drawn := uint64(0)
 			w.Go("client", func(p *sim.Process) { drawn = p.Rand(purpose).N(2) })
-			return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+			return runner.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
 				return checkers.VerdictOf(make([]checkers.Violation, drawn))
 			}}
 		})
 	}
-	saved, err := executor.Run(t.Context(), guess("old"), scenarios.Config{
+	saved, err := executor.Run(t.Context(), guess("old"), runner.Config{
 		Choices:   choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "rand", Subject: "client old"}, Value: 1}},
 	})
@@ -200,8 +200,8 @@ func TestLostChoiceCountsAlsoIfTheTraceIsTheSame(t *testing.T) {
 }
 
 func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
-	late := func(by time.Duration) *scenarios.Scenario {
-		return scenarios.New("late", func(w *sim.World) scenarios.Setup {
+	late := func(by time.Duration) *runner.Scenario {
+		return runner.New("late", func(w *sim.World) runner.Setup {
 			busy := false
 			w.Serve("server", func(p *sim.Process) {
 				p.Always("it was not busy", !busy)
@@ -211,13 +211,13 @@ func TestFailureThatHasMovedInTimeIsNotFixed(t *testing.T) {
 				busy = false
 				p.Sleep(sim.MaxTime)
 			})
-			return scenarios.Setup{Span: time.Second}
+			return runner.Setup{Span: time.Second}
 		})
 	}
 	crash := faults.Entry{At: 100 * time.Millisecond, For: time.Millisecond,
 		Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	saved, err := executor.Run(t.Context(), late(0),
-		scenarios.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
+		runner.Config{Plan: faults.Plan{crash}, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -35,7 +35,7 @@ const (
 
 // A sample is a run that may be repeated.
 type sample struct {
-	config scenarios.Config
+	config runner.Config
 	hash   sim.Hash
 	events uint64
 }

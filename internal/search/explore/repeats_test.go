@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -18,25 +18,25 @@ func TestRepeatedRunThatDoesNotHoldIsReported(t *testing.T) {
 	release := make(chan struct{})
 	defer close(release)
 	for name, test := range map[string]struct {
-		spoil func(w *sim.World, s *scenarios.Setup, cancel func())
+		spoil func(w *sim.World, s *runner.Setup, cancel func())
 		want  string // "" for no mismatch
 	}{
-		"the same": {func(*sim.World, *scenarios.Setup, func()) {}, ""},
-		"no time":  {func(_ *sim.World, _ *scenarios.Setup, cancel func()) { cancel() }, ""},
-		"stuck": {func(w *sim.World, _ *scenarios.Setup, _ func()) {
+		"the same": {func(*sim.World, *runner.Setup, func()) {}, ""},
+		"no time":  {func(_ *sim.World, _ *runner.Setup, cancel func()) { cancel() }, ""},
+		"stuck": {func(w *sim.World, _ *runner.Setup, _ func()) {
 			w.At(time.Second, func() { <-release }) //seedbed:allow the run is to be stuck
 		}, "has not returned"},
-		"t.Fatal":    {func(*sim.World, *scenarios.Setup, func()) { runtime.Goexit() }, "ended its goroutine"},
-		"impossible": {func(_ *sim.World, s *scenarios.Setup, _ func()) { s.Core = -1 }, "negative field"},
-		"unknown": {func(_ *sim.World, s *scenarios.Setup, _ func()) {
+		"t.Fatal":    {func(*sim.World, *runner.Setup, func()) { runtime.Goexit() }, "ended its goroutine"},
+		"impossible": {func(_ *sim.World, s *runner.Setup, _ func()) { s.Core = -1 }, "negative field"},
+		"unknown": {func(_ *sim.World, s *runner.Setup, _ func()) {
 			s.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Unknown, nil }
 		}, "unknown: "},
 	} {
 		ctx, cancel := context.WithCancel(t.Context())
 		repeating := false
-		h := explore.Hunt{Seeds: 1, Workers: 1, Scenario: scenarios.New("twice", func(w *sim.World) scenarios.Setup {
+		h := explore.Hunt{Seeds: 1, Workers: 1, Scenario: runner.New("twice", func(w *sim.World) runner.Setup {
 			w.Serve("a", func(p *sim.Process) { p.Sleep(time.Hour) })
-			setup := scenarios.Setup{Faults: "calm"}
+			setup := runner.Setup{Faults: "calm"}
 			if repeating {
 				test.spoil(w, &setup, cancel)
 			}

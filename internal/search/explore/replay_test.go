@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios/builtin"
 )
 
 func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
@@ -26,7 +26,7 @@ func TestOnlyAFailureThatIsGoneIsFixed(t *testing.T) {
 	} {
 		repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 		c.edit(repro)
-		replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
+		replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -42,7 +42,7 @@ func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 	repro.Version = store.ReproVersion
 	repro.Mistake, repro.Versions = "", store.Versions{Go: "go1.0", Modules: "example.com/log@v1.0.0"}
-	replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
+	replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestVersionsDoNotMatterWithoutMachines(t *testing.T) {
 func TestPassingReplaySaysThatItsFileIsOlder(t *testing.T) {
 	repro := readRepro(t, mistakesDir+"/raft.staleLeaderRead.repro.json")
 	repro.Version, repro.Mistake = 4, ""
-	replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
+	replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,13 +15,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )
@@ -38,13 +38,13 @@ const (
 // Each planted mistake has a repro that fails with the mistake and passes
 // without it.
 func TestReprosOfPlantedMistakes(t *testing.T) {
-	for _, scenario := range builtin.All() {
+	for _, scenario := range bundled.All() {
 		for _, mistake := range scenario.Mistakes {
 			t.Run(mistake.ID, func(t *testing.T) {
 				t.Parallel()
 				path := filepath.Join(mistakesDir, mistake.ID+".repro.json")
 				if *rewrite {
-					renewRepro(t, scenario, scenarios.Config{Mistake: mistake.ID}, true, path)
+					renewRepro(t, scenario, runner.Config{Mistake: mistake.ID}, true, path)
 				}
 				repro := readRepro(t, path)
 				replay, err := replayer.Exact(t.Context(), repro, scenario, false)
@@ -79,15 +79,15 @@ func TestScriptedRepros(t *testing.T) {
 	for _, path := range paths {
 		repro := readRepro(t, path)
 		if *rewrite {
-			renewRepro(t, builtin.Raft(), scenarios.Config{Mistake: repro.Mistake, Parameters: repro.Parameters, Plan: repro.Plan}, false, path)
+			renewRepro(t, bundled.Raft(), runner.Config{Mistake: repro.Mistake, Parameters: repro.Parameters, Plan: repro.Plan}, false, path)
 			repro = readRepro(t, path)
 		}
-		replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false)
+		replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false)
 		if err != nil || !replay.SameViolation {
 			t.Errorf("%s: %v, %+v", path, err, replay)
 		}
 		repro.Mistake = ""
-		if correct, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil || correct.Result.Verdict != checkers.Holds {
+		if correct, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false); err != nil || correct.Result.Verdict != checkers.Holds {
 			t.Errorf("%s, without the mistake: %v, %v", path, err, correct.Result.Violations)
 		}
 	}
@@ -101,7 +101,7 @@ func TestFixedBugsStayFixed(t *testing.T) {
 	}
 	for _, path := range paths {
 		repro := readRepro(t, path)
-		scenario, err := builtin.Find(repro.Scenario)
+		scenario, err := bundled.Find(repro.Scenario)
 		if err != nil {
 			t.Fatal(path, err)
 		}
@@ -126,13 +126,13 @@ func TestExampleInDocumentationReplays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if replay, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err != nil || !replay.SameViolation {
+	if replay, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false); err != nil || !replay.SameViolation {
 		t.Errorf("error %v, replay %+v", err, replay)
 	}
 }
 
 // renewRepro hunts for a failing run and writes its repro to path.
-func renewRepro(t *testing.T, scenario *scenarios.Scenario, config scenarios.Config, shrink bool, path string) {
+func renewRepro(t *testing.T, scenario *runner.Scenario, config runner.Config, shrink bool, path string) {
 	t.Helper()
 	report := run(t, explore.Hunt{Scenario: scenario, Config: config, Seeds: 1_000_000})
 	if len(report.Failures) == 0 {
@@ -176,7 +176,7 @@ func example() *store.Repro {
 	return &store.Repro{
 		Version: store.ReproVersion,
 		RunSpec: runspec.RunSpec{
-			Scenario: "raft", Parameters: scenarios.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
+			Scenario: "raft", Parameters: runner.Values{"nodes": "3", "reads": "log"}, Mistake: "raft.commitOldTerm",
 			Seed: 1<<63 + 7, Choices: choice.Mode{Benign: true},
 			Overrides: []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 AppendEntries",
 				Index: 3}, Value: 999_999}},
@@ -255,7 +255,7 @@ func TestReplayOfImpossibleRunReturnsError(t *testing.T) {
 	} {
 		repro := example()
 		change(repro)
-		if _, err := replayer.Exact(t.Context(), repro, builtin.Raft(), false); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := replayer.Exact(t.Context(), repro, bundled.Raft(), false); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %q", err, want)
 		}
 	}

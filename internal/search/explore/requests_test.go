@@ -9,8 +9,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -28,8 +28,8 @@ func (greeter) Start(env sim.Env) {
 
 func (greeter) Receive(sim.NodeID, sim.Message) {}
 
-func greeters(setup scenarios.Setup) *scenarios.Scenario {
-	return scenarios.New("greeters", func(w *sim.World) scenarios.Setup {
+func greeters(setup runner.Setup) *runner.Scenario {
+	return runner.New("greeters", func(w *sim.World) runner.Setup {
 		for _, name := range []string{"a", "b", "c"} {
 			w.AddNode(name, func() sim.Node { return greeter{} })
 		}
@@ -55,7 +55,7 @@ func usesOf(report *explore.Report, field evidence.Field) uint64 {
 }
 
 func TestSearchesWithOneSeedRestAndLeaveServersDown(t *testing.T) {
-	s := greeters(scenarios.Setup{Rest: time.Minute, RestDown: true, Core: 1})
+	s := greeters(runner.Setup{Rest: time.Minute, RestDown: true, Core: 1})
 	// Only the first run is that of the seed. An exhaustive search makes it twice, since it chooses a shorter span.
 	for strategy, ofSeed := range map[string]uint64{"sweep": 1, "exhaustive": 2} {
 		for seed := range uint64(12) {
@@ -71,7 +71,7 @@ func TestSearchesWithOneSeedRestAndLeaveServersDown(t *testing.T) {
 
 func TestSweepTakesDeclaredAlternatives(t *testing.T) {
 	for _, without := range [][]string{nil, {"buggify"}} {
-		s := greeters(scenarios.Setup{Alternatives: []string{"lazy"}, Without: without})
+		s := greeters(runner.Setup{Alternatives: []string{"lazy"}, Without: without})
 		report, notTested := mustHold(t, explore.Hunt{Scenario: s, Strategy: "sweep"})
 		excluded := without != nil
 		if strings.Contains(notTested, `Env.Buggify "lazy"`) != excluded || (report.Injected["buggify"] == 0) != excluded {
@@ -82,7 +82,7 @@ func TestSweepTakesDeclaredAlternatives(t *testing.T) {
 
 func TestUndeclaredAlternativeThatIsNeverTrueIsNotTested(t *testing.T) {
 	for profile, want := range map[string]bool{"mix": false, "crash": true} {
-		_, notTested := mustHold(t, explore.Hunt{Scenario: greeters(scenarios.Setup{Faults: profile}), Seeds: 99})
+		_, notTested := mustHold(t, explore.Hunt{Scenario: greeters(runner.Setup{Faults: profile}), Seeds: 99})
 		if strings.Contains(notTested, `Env.Buggify "lazy", which was true in no run`) != want {
 			t.Errorf("with the profile %s, not tested: %s", profile, notTested)
 		}
@@ -90,13 +90,13 @@ func TestUndeclaredAlternativeThatIsNeverTrueIsNotTested(t *testing.T) {
 }
 
 func TestLongSweepWithActionsHoldsAndCarriesThemOut(t *testing.T) {
-	nodes := greeters(scenarios.Setup{})
-	s := scenarios.New("chatter", func(w *sim.World) scenarios.Setup {
+	nodes := greeters(runner.Setup{})
+	s := runner.New("chatter", func(w *sim.World) runner.Setup {
 		nodes.Build(w, nil, "")
 		for i := range time.Duration(20) {
 			w.At((i+1)*200*time.Millisecond, func() { w.Crash(1); w.Restart(1) }) // it greets again
 		}
-		return scenarios.Setup{Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
+		return runner.Setup{Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
 	})
 	report, notTested := mustHold(t, explore.Hunt{Scenario: s, Strategy: "sweep", Depth: 100})
 	if report.Runs < 100 || report.Injected["action"] < 100 || strings.Contains(notTested, "Setup.Actions") {
@@ -116,7 +116,7 @@ func TestExhaustiveSearchKeepsToTheProfile(t *testing.T) {
 		{"calm", []string{"crash"}, []string{"delay", "duplicate", "loss", "point"}},
 	}
 	for _, test := range tests {
-		s := greeters(scenarios.Setup{Faults: test.profile})
+		s := greeters(runner.Setup{Faults: test.profile})
 		report, _ := mustHold(t, explore.Hunt{Scenario: s, Strategy: "exhaustive", Depth: 1, Domains: test.domains})
 		var got []string
 		for kind := range report.Injected {
@@ -138,7 +138,7 @@ func crashOf(at time.Duration, nodes ...sim.NodeID) faults.Plan {
 
 func TestExhaustiveSearchAddsToAGivenPlan(t *testing.T) {
 	// The plan begins after the span that the search would choose. A test may give faults that its profile must not draw.
-	for _, setup := range []scenarios.Setup{{MaxDown: 1}, {Without: []string{"crash"}}} {
+	for _, setup := range []runner.Setup{{MaxDown: 1}, {Without: []string{"crash"}}} {
 		h := explore.Hunt{Scenario: greeters(setup), Strategy: "exhaustive", Depth: 1}
 		h.Config.Plan = crashOf(time.Second, 1)
 		report, _ := mustHold(t, h)
@@ -149,7 +149,7 @@ func TestExhaustiveSearchAddsToAGivenPlan(t *testing.T) {
 }
 
 func TestExhaustiveSearchRefusesAPlanBeyondTheLimits(t *testing.T) {
-	h := explore.Hunt{Scenario: greeters(scenarios.Setup{MaxDown: 1}), Strategy: "exhaustive", Depth: 1}
+	h := explore.Hunt{Scenario: greeters(runner.Setup{MaxDown: 1}), Strategy: "exhaustive", Depth: 1}
 	h.Config.Plan = crashOf(time.Millisecond, 1, 2)
 	_, err := h.Run(t.Context())
 	if err == nil || !strings.Contains(err.Error(), "MaxDown") {
@@ -159,7 +159,7 @@ func TestExhaustiveSearchRefusesAPlanBeyondTheLimits(t *testing.T) {
 
 func TestPCTWithAPlanDelaysOnlyIfItMay(t *testing.T) {
 	for _, without := range [][]string{nil, {"delay"}} {
-		h := explore.Hunt{Scenario: greeters(scenarios.Setup{Without: without}), Strategy: "pct", Seeds: 10}
+		h := explore.Hunt{Scenario: greeters(runner.Setup{Without: without}), Strategy: "pct", Seeds: 10}
 		h.Config.Plan = faults.Plan{{Fault: faults.Loss{Rate: choice.Percent}}}
 		report, _ := mustHold(t, h)
 		if (report.Injected["delay"] > 0) != (without == nil) {
@@ -171,8 +171,8 @@ func TestPCTWithAPlanDelaysOnlyIfItMay(t *testing.T) {
 func TestAnyInputDrawsOnlyRequestedFaults(t *testing.T) {
 	for _, with := range [][]string{nil, {"clockstep"}} {
 		var unrequested atomic.Value
-		h := explore.Hunt{Scenario: greeters(scenarios.Setup{With: with}), Strategy: "any", Seeds: 99}
-		h.Observe = func(r *scenarios.Result) {
+		h := explore.Hunt{Scenario: greeters(runner.Setup{With: with}), Strategy: "any", Seeds: 99}
+		h.Observe = func(r *runner.Result) {
 			for _, kind := range []string{"clockstep", "syncignored"} {
 				if r.Injected[kind] > 0 && !slices.Contains(with, kind) {
 					unrequested.Store(kind)
@@ -187,7 +187,7 @@ func TestAnyInputDrawsOnlyRequestedFaults(t *testing.T) {
 }
 
 func TestStrategyThatReplacesTheProfileSaysSo(t *testing.T) {
-	s := greeters(scenarios.Setup{Faults: "network"})
+	s := greeters(runner.Setup{Faults: "network"})
 	for strategy, want := range map[string]bool{"random": true, "swarm": true, "any": true, "": false, "pct": false, "sweep": false} {
 		_, notTested := mustHold(t, explore.Hunt{Scenario: s, Strategy: strategy, Seeds: 99})
 		if strings.Contains(notTested, "Setup.Faults, since") != want {
@@ -205,7 +205,7 @@ func TestStrategyThatReplacesTheProfileSaysSo(t *testing.T) {
 
 func TestResumedHuntKnowsWhatEarlierRunsHaveUsed(t *testing.T) {
 	dir := t.TempDir()
-	s := greeters(scenarios.Setup{Rest: time.Minute, Points: []string{"misspelled"}})
+	s := greeters(runner.Setup{Rest: time.Minute, Points: []string{"misspelled"}})
 	for range 2 { // the second session has no run left to make
 		h := explore.Hunt{Scenario: s, Seeds: 20}
 		session, err := explore.OpenSession(dir, &h)
@@ -224,7 +224,7 @@ func TestResumedHuntKnowsWhatEarlierRunsHaveUsed(t *testing.T) {
 }
 
 func TestLongSearchThatCompletesNoActionIsUnknown(t *testing.T) {
-	setup := scenarios.Setup{Faults: "calm", Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
+	setup := runner.Setup{Faults: "calm", Actions: map[string]func(*sim.Process){"backup": func(*sim.Process) {}}}
 	report := run(t, explore.Hunt{Scenario: greeters(setup), Seeds: 100})
 	if report.Verdict() != checkers.Unknown || !strings.Contains(report.Reason(), "backup") {
 		t.Errorf("got %s: %s", report.Verdict(), report.Reason())

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -29,10 +29,10 @@ func TestRunReportsServersThatBlock(t *testing.T) {
 		{"(*blocking).Start", func(w *sim.World) { w.AddNode("server", func() sim.Node { return &blocking{never} }) }},
 		{"waitForever", func(w *sim.World) { w.Serve("server", func(*sim.Process) { waitForever(never) }) }},
 	} {
-		s := scenarios.New("blocked", func(w *sim.World) scenarios.Setup {
+		s := runner.New("blocked", func(w *sim.World) runner.Setup {
 			w.Serve("idle", func(p *sim.Process) { p.Sleep(time.Hour) })
 			server.add(w)
-			return scenarios.Setup{}
+			return runner.Setup{}
 		})
 		report := run(t, explore.Hunt{Scenario: s, Seeds: 10, Workers: 1, StuckAfter: time.Second})
 		if !report.Stuck || len(report.Failures) != 1 {
@@ -49,13 +49,13 @@ func TestRunReportsServersThatBlock(t *testing.T) {
 func TestSlowRunIsNotStuck(t *testing.T) {
 	const stuckAfter = time.Second
 	began := time.Now()
-	s := scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+	s := runner.New("slow", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			for time.Since(began) < 2*stuckAfter { //seedbed:allow the run must take this long
 				p.Sleep(time.Nanosecond)
 			}
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})
 	if report := run(t, explore.Hunt{Scenario: s, Seeds: 1, StuckAfter: stuckAfter}); report.Stuck || len(report.Failures) != 0 {
 		t.Errorf("a slow run is a failure: %+v", report)
@@ -66,15 +66,15 @@ func TestSlowRunIsNotStuck(t *testing.T) {
 func waitForever(never chan struct{}) { <-never } //seedbed:allow the test closes it
 
 // busy is a scenario with events without end, but no violation.
-func busy(handled func()) *scenarios.Scenario {
-	return scenarios.New("busy", func(w *sim.World) scenarios.Setup {
+func busy(handled func()) *runner.Scenario {
+	return runner.New("busy", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			for {
 				handled()
 				p.Sleep(time.Nanosecond)
 			}
 		})
-		return scenarios.Setup{Span: time.Hour, Faults: "calm"}
+		return runner.Setup{Span: time.Hour, Faults: "calm"}
 	})
 }
 
@@ -86,7 +86,7 @@ func TestRunStopsWithItsContext(t *testing.T) {
 		if events++; events == 1000 {
 			stop()
 		}
-	}), scenarios.Config{})
+	}), runner.Config{})
 	if result != nil || !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v and %v, want only the error of the context", result, err)
 	}

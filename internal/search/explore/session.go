@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 )
@@ -101,7 +101,7 @@ func worldHash(ctx context.Context, h *Hunt) string {
 	}
 	sum := sha256.New()
 	fmt.Fprintln(sum, result.Hash, result.Verdict)
-	friend.Of(result.World).WriteInputs(sum)
+	host.Of(result.World).WriteInputs(sum)
 	return fmt.Sprintf("+%.8x", sum.Sum(nil))
 }
 

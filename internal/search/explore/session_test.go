@@ -16,8 +16,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
@@ -94,7 +94,7 @@ func TestSessionRefusesADifferentHunt(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, h := range map[string]explore.Hunt{
-		"mistake is none in the file, and coin.spin now": {Seeds: 10, Config: scenarios.Config{Mistake: "coin.spin"}},
+		"mistake is none in the file, and coin.spin now": {Seeds: 10, Config: runner.Config{Mistake: "coin.spin"}},
 		"from is 0 in the file, and 5 now":               {Seeds: 10, From: 5},
 		"with strategy guided cannot be resumed":         {Seeds: 10, Strategy: "guided"},
 	} {
@@ -257,7 +257,7 @@ func TestOlderHuntKeepsItsResultsAndGoesOnWithTodaysSearch(t *testing.T) {
 	const results = `{"failure":{"scenario":"counter","seed":0,"searchVersion":2,"afterRuns":1,"violations":[{"checker":"old"}]}}
 {"runs":4,"program":"other"}
 `
-	h := explore.Hunt{Scenario: counter(replace, nil), Config: scenarios.Config{Mixed: true}, From: 4, Seeds: 6}
+	h := explore.Hunt{Scenario: counter(replace, nil), Config: runner.Config{Mixed: true}, From: 4, Seeds: 6}
 	want := run(t, h).Digest
 	h.From, h.Seeds = 0, 10
 	for _, header := range []string{`2`, `3,"mixed":true`, `5,"mixed":true,"searchVersion":2`, `7,"mixed":true`} {
@@ -282,9 +282,9 @@ func TestOlderHuntKeepsItsResultsAndGoesOnWithTodaysSearch(t *testing.T) {
 func TestResumedHuntNoticesAnotherWorld(t *testing.T) {
 	dir := t.TempDir()
 	for i, pause := range []time.Duration{time.Second, time.Second, 2 * time.Second} { // as if read from a file
-		h := explore.Hunt{Seeds: 3, Scenario: scenarios.New("sleeper", func(w *sim.World) scenarios.Setup {
+		h := explore.Hunt{Seeds: 3, Scenario: runner.New("sleeper", func(w *sim.World) runner.Setup {
 			w.Go("client", func(p *sim.Process) { p.Sleep(pause) })
-			return scenarios.Setup{Faults: "calm"}
+			return runner.Setup{Faults: "calm"}
 		})}
 		session, err := explore.OpenSession(dir, &h)
 		if err != nil {

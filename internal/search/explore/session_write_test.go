@@ -3,18 +3,18 @@ package explore
 import (
 	"testing"
 
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 )
 
 // If a result cannot be written, a hunt must not go on and lose what it finds.
 func TestSessionStopsWhenResultsCannotBeWritten(t *testing.T) {
-	raft, err := builtin.Find("raft")
+	raft, err := bundled.Find("raft")
 	if err != nil {
 		t.Fatal(err)
 	}
 	runs := uint64(0)
-	h := Hunt{Scenario: raft, Seeds: 5000, Progress: func(r *Report) { runs = r.Runs }, Config: scenarios.Config{Parameters: map[string]string{"operations": "1", "span": "10ms"}}}
+	h := Hunt{Scenario: raft, Seeds: 5000, Progress: func(r *Report) { runs = r.Runs }, Config: runner.Config{Parameters: map[string]string{"operations": "1", "span": "10ms"}}}
 	s, err := OpenSession(t.TempDir(), &h)
 	if err != nil {
 		t.Fatal(err)

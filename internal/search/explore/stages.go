@@ -8,7 +8,7 @@ import (
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // This file gives each stage of the pipeline its part of a hunt's description.
@@ -51,10 +51,10 @@ func (h *Hunt) Builds(ctx context.Context) (string, error) {
 
 // First returns the configuration of the hunt's first run. If the hunt is [Hunt.Divisible], that is the run which
 // every such hunt makes for the seed From.
-func (h *Hunt) First() (scenarios.Config, error) {
+func (h *Hunt) First() (runner.Config, error) {
 	search, err := h.search()
 	if err != nil {
-		return scenarios.Config{}, err
+		return runner.Config{}, err
 	}
 	runs := search.Generation()
 	if runs != nil {
@@ -62,5 +62,5 @@ func (h *Hunt) First() (scenarios.Config, error) {
 			return config, nil
 		}
 	}
-	return scenarios.Config{}, fmt.Errorf("the strategy %s has no run", h.Strategy)
+	return runner.Config{}, fmt.Errorf("the strategy %s has no run", h.Strategy)
 }

@@ -9,11 +9,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim/faults"
 )
 
@@ -22,8 +22,8 @@ var searching = []string{"random", "swarm", "any", "pct", "guided", "exhaustive"
 
 // smallRaft returns a hunt with short runs.
 func smallRaft(strategy, mistake string) explore.Hunt {
-	raft, _ := builtin.Find("raft")
-	config := scenarios.Config{Mistake: mistake, Parameters: map[string]string{"nodes": "3", "operations": "12", "span": "500ms"}}
+	raft, _ := bundled.Find("raft")
+	config := runner.Config{Mistake: mistake, Parameters: map[string]string{"nodes": "3", "operations": "12", "span": "500ms"}}
 	return explore.Hunt{Scenario: raft, Config: config, Strategy: strategy, From: 5, Seeds: 150, KeepGoing: true}
 }
 
@@ -59,7 +59,7 @@ func TestFailuresOfAllStrategiesReplay(t *testing.T) {
 			t.Parallel()
 			hunt := smallRaft(strategy, "raft.noUpToDateCheck")
 			if strategy == "exhaustive" {
-				hunt.Scenario, hunt.Config = letters(), scenarios.Config{}
+				hunt.Scenario, hunt.Config = letters(), runner.Config{}
 			}
 			report := run(t, hunt)
 			if len(report.Failures) == 0 {
@@ -117,7 +117,7 @@ func TestExplicitFaultsTakePrecedenceOverStrategy(t *testing.T) {
 
 func TestUnknownStrategyReturnsError(t *testing.T) {
 	_, err := explore.Hunt{Scenario: coin(nil), Strategy: "luck", Seeds: 1}.Run(t.Context())
-	var unknown *scenarios.UnknownError
+	var unknown *runner.UnknownError
 	if !errors.As(err, &unknown) || unknown.Name != "luck" || !slices.Contains(unknown.Known, "guided") {
 		t.Errorf("the error is %v", err)
 	}
@@ -127,12 +127,12 @@ func TestUnknownStrategyReturnsError(t *testing.T) {
 // the fault DelayAll.
 func TestPCTAddsDelaysToEveryPlan(t *testing.T) {
 	delays := func(plan faults.Plan) int {
-		return len(slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool { return !cmp.Equal(e, scenarios.DelayAll) }))
+		return len(slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool { return !cmp.Equal(e, runner.DelayAll) }))
 	}
 	own := faults.Plan{{Fault: faults.Isolate{Node: 1}, For: 1}}
 	for name, given := range map[string]faults.Plan{"drawn plan": nil, "given plan": own} {
 		t.Run(name, func(t *testing.T) {
-			hunt := explore.Hunt{Scenario: letters(), Config: scenarios.Config{Plan: given}, Strategy: "pct", Depth: 5, Seeds: 2, KeepGoing: true}
+			hunt := explore.Hunt{Scenario: letters(), Config: runner.Config{Plan: given}, Strategy: "pct", Depth: 5, Seeds: 2, KeepGoing: true}
 			config := run(t, hunt).Failures[1].Config() // the first run is an ordinary one
 			result, err := hunt.Scenario.Run(t.Context(), config)
 			if err != nil {

@@ -13,16 +13,16 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 	"seedbed.example/storage"
 )
 
 // counter returns a scenario whose server counts requests in a file, with a function that stores the count.
-func counter(store func(d storage.Disk, count []byte) error, change func(*scenarios.Setup)) *scenarios.Scenario {
-	return scenarios.New("counter", func(w *sim.World) scenarios.Setup {
+func counter(store func(d storage.Disk, count []byte) error, change func(*runner.Setup)) *runner.Scenario {
+	return runner.New("counter", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			count := []byte{0}
 			if file, err := p.Disk().Open("count"); err == nil {
@@ -49,7 +49,7 @@ func counter(store func(d storage.Disk, count []byte) error, change func(*scenar
 				}
 			}
 		})
-		setup := scenarios.Setup{Span: 2 * time.Second}
+		setup := runner.Setup{Span: 2 * time.Second}
 		if change != nil {
 			change(&setup)
 		}
@@ -74,7 +74,7 @@ func overwrite(d storage.Disk, count []byte) error {
 	return replace(d, count)
 }
 
-func sweepOf(s *scenarios.Scenario) explore.Hunt { return explore.Hunt{Scenario: s, Strategy: "sweep"} }
+func sweepOf(s *runner.Scenario) explore.Hunt { return explore.Hunt{Scenario: s, Strategy: "sweep"} }
 
 func TestSweepEndsWhenAllPlacesWereTried(t *testing.T) {
 	// The request, the five operations of ReplaceFile, and the reply.
@@ -124,7 +124,7 @@ func TestFailureOfASweepIsShrunkAndReplayed(t *testing.T) {
 
 func TestSweepTearsAWriteInSeveralWays(t *testing.T) {
 	left := make(map[string]bool)
-	scenario := scenarios.New("tears", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("tears", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			if file, err := p.Disk().Open("data"); err == nil {
 				data, _ := storage.ReadAll(file)
@@ -133,7 +133,7 @@ func TestSweepTearsAWriteInSeveralWays(t *testing.T) {
 				file.Write(bytes.Repeat([]byte("x"), 4*storage.SectorSize))
 			}
 		})
-		return scenarios.Setup{Faults: "crash", Span: time.Second}
+		return runner.Setup{Faults: "crash", Span: time.Second}
 	})
 	h := sweepOf(scenario)
 	h.Workers = 1
@@ -143,9 +143,9 @@ func TestSweepTearsAWriteInSeveralWays(t *testing.T) {
 }
 
 func TestSweepHasOnlyTheFaultsThatTheSetupAllows(t *testing.T) {
-	for name, change := range map[string]func(*scenarios.Setup){
-		"profile": func(s *scenarios.Setup) { s.Faults = "network" },
-		"without": func(s *scenarios.Setup) { s.Without = []string{"crash", "syncfailure", "diskfull"} },
+	for name, change := range map[string]func(*runner.Setup){
+		"profile": func(s *runner.Setup) { s.Faults = "network" },
+		"without": func(s *runner.Setup) { s.Without = []string{"crash", "syncfailure", "diskfull"} },
 	} {
 		report := run(t, sweepOf(counter(overwrite, change)))
 		if report.Verdict() != checkers.Holds || report.Injected["crash"] > 0 || report.Sweep.Places != 2 {
@@ -171,9 +171,9 @@ func TestSweepThatTestsLessThanItSaysIsUnknown(t *testing.T) {
 		}
 		return nil
 	}
-	for want, scenario := range map[string]*scenarios.Scenario{
-		"found no place":            counter(replace, func(s *scenarios.Setup) { s.Faults = "calm" }),
-		"did not come to the place": counter(once, func(s *scenarios.Setup) { s.Without = []string{"crash"} }),
+	for want, scenario := range map[string]*runner.Scenario{
+		"found no place":            counter(replace, func(s *runner.Setup) { s.Faults = "calm" }),
+		"did not come to the place": counter(once, func(s *runner.Setup) { s.Without = []string{"crash"} }),
 	} {
 		report := run(t, sweepOf(scenario))
 		if report.Verdict() != checkers.Unknown || !strings.Contains(report.Reason(), want) ||

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -16,8 +16,8 @@ import (
 type question struct{ N int }
 
 // questions returns a scenario whose client records what record makes of each answer. A test completes its setup.
-func questions(record func(*sim.Process, question), complete func(*sim.World, *scenarios.Setup)) *scenarios.Scenario {
-	return scenarios.New("questions", func(w *sim.World) scenarios.Setup {
+func questions(record func(*sim.Process, question), complete func(*sim.World, *runner.Setup)) *runner.Scenario {
+	return runner.New("questions", func(w *sim.World) runner.Setup {
 		server := w.Serve("server", func(p *sim.Process) {
 			for {
 				from, m, _ := p.Receive(sim.MaxTime)
@@ -32,7 +32,7 @@ func questions(record func(*sim.Process, question), complete func(*sim.World, *s
 				}
 			}
 		})
-		setup := scenarios.Setup{Faults: "calm"}
+		setup := runner.Setup{Faults: "calm"}
 		complete(w, &setup)
 		return setup
 	})
@@ -63,28 +63,28 @@ func TestAnswersThatNothingJudgesAreUnknown(t *testing.T) {
 		"an assertion":  {func(p *sim.Process, q question) { p.Invoke("ask").OK(q); p.Always("it is small", q.N < 3) }, ""},
 		"none recorded": {func(*sim.Process, question) {}, ""},
 	} {
-		s := questions(test.record, func(*sim.World, *scenarios.Setup) {})
+		s := questions(test.record, func(*sim.World, *runner.Setup) {})
 		expectUnknown(t, name, explore.Hunt{Scenario: s, Seeds: 2}, test.want)
 	}
 }
 
 func TestKindOfMessageThatIsNeverSentIsUnknown(t *testing.T) {
-	for way, name := range map[string]func(*sim.World, *scenarios.Setup, string){
-		"Setup.Kinds": func(_ *sim.World, s *scenarios.Setup, kind string) { s.Kinds = []string{kind} },
-		"AtSend":      func(w *sim.World, _ *scenarios.Setup, kind string) { w.AtSend(1, 1, kind, func(time.Duration) {}) },
-		"Impose": func(w *sim.World, _ *scenarios.Setup, kind string) {
+	for way, name := range map[string]func(*sim.World, *runner.Setup, string){
+		"Setup.Kinds": func(_ *sim.World, s *runner.Setup, kind string) { s.Kinds = []string{kind} },
+		"AtSend":      func(w *sim.World, _ *runner.Setup, kind string) { w.AtSend(1, 1, kind, func(time.Duration) {}) },
+		"Impose": func(w *sim.World, _ *runner.Setup, kind string) {
 			w.Network().Impose(network.Condition{Kinds: []string{kind}, Ordered: true})
 		},
 	} {
 		for kind, want := range map[string]string{"question": "", "qestion": `no message of the kind "qestion" was sent`} {
-			s := questions(func(*sim.Process, question) {}, func(w *sim.World, s *scenarios.Setup) { name(w, s, kind) })
+			s := questions(func(*sim.Process, question) {}, func(w *sim.World, s *runner.Setup) { name(w, s, kind) })
 			expectUnknown(t, way, explore.Hunt{Scenario: s, Seeds: 2}, want)
 		}
 	}
 }
 
 func TestSweepAimsFaultsAtActions(t *testing.T) {
-	s := questions(func(*sim.Process, question) {}, func(_ *sim.World, s *scenarios.Setup) {
+	s := questions(func(*sim.Process, question) {}, func(_ *sim.World, s *runner.Setup) {
 		s.Faults = ""
 		s.Actions = map[string]func(*sim.Process){"backup": func(p *sim.Process) {
 			_, err := p.Call(1, "backup", time.Second)
@@ -98,7 +98,7 @@ func TestSweepAimsFaultsAtActions(t *testing.T) {
 }
 
 func TestSweepThatSkipsAnActionIsUnknown(t *testing.T) {
-	s := questions(func(*sim.Process, question) {}, func(_ *sim.World, s *scenarios.Setup) {
+	s := questions(func(*sim.Process, question) {}, func(_ *sim.World, s *runner.Setup) {
 		s.Faults = ""
 		s.Actions = map[string]func(*sim.Process){
 			"backup":  func(p *sim.Process) { p.Sleep(10 * time.Second) },

@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // Planted is a mistake and its scenario.
 type Planted struct {
-	scenario *scenarios.Scenario
+	scenario *runner.Scenario
 	mistake  mistake.Mistake
 }
 
@@ -29,7 +29,7 @@ type entry struct {
 }
 
 // Select returns the mistakes with these IDs, or all if there are no IDs.
-func Select(of []*scenarios.Scenario, ids []string) ([]Planted, error) {
+func Select(of []*runner.Scenario, ids []string) ([]Planted, error) {
 	var all []Planted
 	var known []string
 	for _, s := range of {
@@ -45,7 +45,7 @@ func Select(of []*scenarios.Scenario, ids []string) ([]Planted, error) {
 	for _, id := range ids {
 		i := slices.Index(known, id)
 		if i < 0 {
-			return nil, &scenarios.UnknownError{What: "mistake", Name: id, Known: known}
+			return nil, &runner.UnknownError{What: "mistake", Name: id, Known: known}
 		}
 		found = append(found, all[i])
 	}

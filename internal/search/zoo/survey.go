@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // A Survey describes how to hunt for a mistake: several times, each time from
@@ -31,7 +31,7 @@ type Survey struct {
 
 // Find hunts for one mistake of a scenario. If ctx
 // ends early, Find returns the results so far together with ctx's error.
-func (s Survey) Find(ctx context.Context, scenario *scenarios.Scenario, m mistake.Mistake) (*Finding, error) {
+func (s Survey) Find(ctx context.Context, scenario *runner.Scenario, m mistake.Mistake) (*Finding, error) {
 	f := &Finding{Mistake: m, Scenario: scenario.ID, Detections: make(map[string]int)}
 	failing, err := s.huntMistake(ctx, scenario, f)
 	if err == nil {
@@ -43,7 +43,7 @@ func (s Survey) Find(ctx context.Context, scenario *scenarios.Scenario, m mistak
 	return f, errors.Join(err, ctx.Err())
 }
 
-func (s Survey) hunt(scenario *scenarios.Scenario, config scenarios.Config, from, runs uint64, doing string) explore.Hunt {
+func (s Survey) hunt(scenario *runner.Scenario, config runner.Config, from, runs uint64, doing string) explore.Hunt {
 	config.Mixed = true
 	h := explore.Hunt{
 		Scenario: scenario, Config: config, From: from, Seeds: runs, Strategy: s.Strategy, Workers: s.Workers,
@@ -56,14 +56,14 @@ func (s Survey) hunt(scenario *scenarios.Scenario, config scenarios.Config, from
 
 // huntMistake hunts for the mistake from each start and returns the first
 // failing run of each hunt.
-func (s Survey) huntMistake(ctx context.Context, scenario *scenarios.Scenario, f *Finding) (failing []scenarios.Config, err error) {
+func (s Survey) huntMistake(ctx context.Context, scenario *runner.Scenario, f *Finding) (failing []runner.Config, err error) {
 	limited := ctx
 	if s.Limit > 0 {
 		var stop context.CancelFunc
 		limited, stop = context.WithTimeout(ctx, s.Limit)
 		defer stop()
 	}
-	hunt := s.hunt(scenario, scenarios.Config{Mistake: f.ID}, 0, s.MaxRuns, "hunting "+f.ID)
+	hunt := s.hunt(scenario, runner.Config{Mistake: f.ID}, 0, s.MaxRuns, "hunting "+f.ID)
 	f.Effort, err = hunt.Measure(limited, s.Starts, func(r *explore.Report) {
 		f.huntRuns = append(f.huntRuns, r.Runs)
 		if len(r.Failures) > 0 {
@@ -77,8 +77,8 @@ func (s Survey) huntMistake(ctx context.Context, scenario *scenarios.Scenario, f
 // runCorrect runs the correct version, with the parameters that the mistake
 // needs, over the seeds of each hunt, and over more seeds if CorrectRuns asks
 // for them.
-func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f *Finding) error {
-	config := scenarios.Config{Parameters: make(map[string]string)}
+func (s Survey) runCorrect(ctx context.Context, scenario *runner.Scenario, f *Finding) error {
+	config := runner.Config{Parameters: make(map[string]string)}
 	for _, need := range f.Needs {
 		config.Parameters[need.Parameter] = need.Value
 	}
@@ -109,7 +109,7 @@ func (s Survey) runCorrect(ctx context.Context, scenario *scenarios.Scenario, f 
 }
 
 // shrink shrinks the first failing runs and records their sizes.
-func (s Survey) shrink(ctx context.Context, scenario *scenarios.Scenario, f *Finding, failing []scenarios.Config) error {
+func (s Survey) shrink(ctx context.Context, scenario *runner.Scenario, f *Finding, failing []runner.Config) error {
 	for _, config := range failing[:min(s.Shrinks, len(failing))] {
 		shrunk, err := shrinker.Shrink{Scenario: scenario, Workers: s.Workers, PlanOnly: true}.Run(ctx, config)
 		if err != nil || ctx.Err() != nil {

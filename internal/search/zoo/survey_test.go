@@ -8,30 +8,30 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/zoo"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
 // dice is a scenario in which the mistake dice.loaded makes one run in ten
 // fail, and dice.hidden makes none fail. The correct version of a run ends with
 // the verdict correct.
-func dice(correct checkers.Verdict) *scenarios.Scenario {
-	return &scenarios.Scenario{
-		ID: "dice", Parameters: []scenarios.Parameter{scenarios.Int("sides", "of the die", 1000, 1, 1_000_000)},
+func dice(correct checkers.Verdict) *runner.Scenario {
+	return &runner.Scenario{
+		ID: "dice", Parameters: []runner.Parameter{runner.Int("sides", "of the die", 1000, 1, 1_000_000)},
 		Mistakes: []mistake.Mistake{
 			{ID: "dice.loaded", Needs: []mistake.Setting{{Parameter: "sides", Value: "10"}}},
 			{ID: "dice.hidden"},
 		},
-		Build: func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+		Build: func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 			mayFail := mistake == "dice.loaded" || correct == checkers.Violated
 			w.Go("player", func(p *sim.Process) {
 				thrown := p.Rand("die").N(uint64(values.Int("sides")))
 				p.Always("nobody throws the highest number", !mayFail || thrown < 9)
 			})
-			return scenarios.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+			return runner.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
 				if mistake == "" && correct == checkers.Unknown {
 					return checkers.Unknown, nil
 				}
@@ -41,7 +41,7 @@ func dice(correct checkers.Verdict) *scenarios.Scenario {
 	}
 }
 
-func find(t *testing.T, s zoo.Survey, scenario *scenarios.Scenario, id string) *zoo.Finding {
+func find(t *testing.T, s zoo.Survey, scenario *runner.Scenario, id string) *zoo.Finding {
 	t.Helper()
 	m, _ := scenario.Mistake(id)
 	f, err := s.Find(context.Background(), scenario, m)

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // Prefix is the beginning of the name of every saved run, as in "claim:figure-8".
@@ -37,11 +37,11 @@ func Names() []string {
 	return names
 }
 
-// Open returns the saved run with a name. If there is none, the error is a [*scenarios.UnknownError].
+// Open returns the saved run with a name. If there is none, the error is a [*runner.UnknownError].
 func Open(name string) (*store.Repro, error) {
 	names := Names()
 	if !slices.Contains(names, name) {
-		return nil, &scenarios.UnknownError{What: "claim", Name: name, Known: names}
+		return nil, &runner.UnknownError{What: "claim", Name: name, Known: names}
 	}
 	file, err := files.Open(pathOf(name))
 	if err != nil {

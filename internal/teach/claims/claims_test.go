@@ -10,18 +10,18 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/runner"
 )
 
-func open(t *testing.T, name string) (*store.Repro, *scenarios.Scenario) {
+func open(t *testing.T, name string) (*store.Repro, *runner.Scenario) {
 	t.Helper()
 	repro, err := Open(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,8 +50,8 @@ func TestRunsShowWhatThePageSays(t *testing.T) {
 // showsStory makes a run. It returns an error unless the run fails as a story says, needs each of its faults for that,
 // and holds without its mistake.
 func showsStory(
-	ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config, story []statement,
-) (*scenarios.Result, error) {
+	ctx context.Context, scenario *runner.Scenario, config runner.Config, story []statement,
+) (*runner.Result, error) {
 	recorded, err := record(ctx, scenario, config)
 	if err != nil {
 		return nil, err
@@ -79,7 +79,7 @@ func showsStory(
 	return scenario.Run(ctx, config)
 }
 
-func holds(ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config) error {
+func holds(ctx context.Context, scenario *runner.Scenario, config runner.Config) error {
 	result, err := scenario.Run(ctx, config)
 	if err != nil {
 		return err
@@ -140,7 +140,7 @@ func TestNoStoryFitsAnotherRun(t *testing.T) {
 func TestUnknownNames(t *testing.T) {
 	for _, name := range []string{"claim:", "claim:figure-9", "figure-8", "claim:../runs/figure-8"} {
 		_, err := Open(name)
-		var unknown *scenarios.UnknownError
+		var unknown *runner.UnknownError
 		if !errors.As(err, &unknown) || !slices.Contains(unknown.Known, "claim:figure-8") {
 			t.Errorf("%s: the error is %v, want one with the known names", name, err)
 		}

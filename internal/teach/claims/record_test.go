@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/crdt"
 	"seedbed.example/protocols/outbox/bank"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/replication/dynamo"
 	"seedbed.example/protocols/saga"
 	"seedbed.example/protocols/transaction"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -47,16 +47,16 @@ func (e event) has(fields []string) bool {
 
 // A recording is a run with its events.
 type recording struct {
-	*scenarios.Result
+	*runner.Result
 	events []event               // those of each kind are in the order in which the engine has made them
 	states map[sim.NodeID]string // the last one of each server, as JSON
 }
 
 // record makes a run.
-func record(ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config) (*recording, error) {
+func record(ctx context.Context, scenario *runner.Scenario, config runner.Config) (*recording, error) {
 	r := &recording{states: make(map[sim.NodeID]string)}
 	observed := *scenario
-	observed.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	observed.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup := scenario.Build(w, values, mistake)
 		w.DescribeWith(encode)
 		w.AfterEach(func() { r.addStates(w, w.Now()) })
@@ -71,7 +71,7 @@ func record(ctx context.Context, scenario *scenarios.Scenario, config scenarios.
 	r.addTrace(result.World.Trace())
 	r.addOperations(result.World.History())
 	// A violation ends the run within a handler, after which the world calls no more functions.
-	r.addStates(result.World, r.end())
+	r.addStates((*sim.World)(result.World), r.end())
 	return r, nil
 }
 

@@ -9,14 +9,14 @@ import (
 
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )
 
 var rewrite = flag.Bool("rewrite", false, "renew the saved runs: see README.md")
 
 // renew writes the file of a claim anew.
-func renew(t *testing.T, name string, repro *store.Repro, scenario *scenarios.Scenario) {
+func renew(t *testing.T, name string, repro *store.Repro, scenario *runner.Scenario) {
 	result, err := findRun(t.Context(), scenario, repro.Config(), stories[name])
 	if err != nil {
 		t.Fatalf("%v\nChange %s or its story.", err, pathOf(name))
@@ -31,8 +31,8 @@ func renew(t *testing.T, name string, repro *store.Repro, scenario *scenarios.Sc
 // findRun returns the given run if it shows a story. Otherwise it looks for one that does and is just as small: it has
 // the same faults and operations, but the latencies and election timeouts of a seed.
 func findRun(
-	ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config, story []statement,
-) (*scenarios.Result, error) {
+	ctx context.Context, scenario *runner.Scenario, config runner.Config, story []statement,
+) (*runner.Result, error) {
 	result, failure := showsStory(ctx, scenario, config, story)
 	if failure == nil {
 		return result, nil
@@ -55,7 +55,7 @@ func findRun(
 // choicesApartFromTiming returns the answers to the choices of a run, including the benign ones, that are not about
 // latencies or election timeouts.
 func choicesApartFromTiming(
-	ctx context.Context, scenario *scenarios.Scenario, config scenarios.Config,
+	ctx context.Context, scenario *runner.Scenario, config runner.Config,
 ) ([]choice.Override, error) {
 	config.Decisions = new(choicelog.Recorder)
 	if _, err := scenario.Run(ctx, config); err != nil {

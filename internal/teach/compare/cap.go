@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -53,7 +53,7 @@ const (
 // more replica, or the first two replicas if there is no leader.
 func CAP(d Design, seed uint64, set Settings) CAPRow {
 	healedAt, capDeadline := partitionedAt+set.duration(capPartition), set.duration(capTimeout)
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	deployment := d.Deploy(w, capReplicas, 10*time.Millisecond)
 	c := &clients{deployment: deployment, deadline: capDeadline, pace: capPace, until: clientsEndAt}
@@ -180,6 +180,6 @@ func staleness(h *history.History) Stale {
 }
 
 func linearizable(w *sim.World) checkers.Verdict {
-	verdict, _ := scenarios.Linearizable(w, "kv")()
+	verdict, _ := runner.Linearizable(w, "kv")()
 	return verdict
 }

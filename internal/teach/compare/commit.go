@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/transaction"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -40,7 +40,7 @@ const coordinatorDown = time.Second
 // seconds later.
 func RunCommit(protocol CommitProtocol, seed uint64, set Settings) CommitResult {
 	coordinatorUp := coordinatorDown + set.duration(commitOutage)
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	observed := &outage{now: w.Now, end: coordinatorUp, clients: make(map[sim.NodeID]bool),
 		others: make(map[transaction.ID]bool)}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/lsm"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -60,7 +60,7 @@ const (
 
 // RunPolicy runs a storage engine under a load of writes, and then of reads.
 func RunPolicy(p Policy, seed uint64, set Settings) PolicyResult {
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	disk := w.BaseDisk()
 	disk.ReadLatency = storage.Latency{Min: 50 * time.Microsecond, Extra: 50 * time.Microsecond}

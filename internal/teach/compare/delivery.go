@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/protocols/delivery"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -122,7 +122,7 @@ type deliveryRun struct {
 }
 
 func deliver(d Delivery, fault DeliveryFault, seed uint64, set Settings) *deliveryRun {
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	w.Network().Impose(network.Condition{Ordered: true}) // as with TCP
 	r := &deliveryRun{written: make(map[string]time.Duration), effects: make(map[string]int)}

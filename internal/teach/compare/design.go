@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -38,7 +38,7 @@ type Deployment struct {
 }
 
 // A Store is a client's connection to a deployment.
-type Store = scenarios.Store
+type Store = runner.Store
 
 // Designs returns all designs to compare.
 func Designs() []Design {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A designComparison runs every design in the same simulation.
@@ -105,7 +105,7 @@ func designsOf(only []string) ([]Design, error) {
 	var wanted []Design
 	for _, prefix := range only {
 		if prefix == "" || !slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, prefix) }) {
-			return nil, &scenarios.UnknownError{What: "design", Name: prefix, Known: names}
+			return nil, &runner.UnknownError{What: "design", Name: prefix, Known: names}
 		}
 	}
 	for _, d := range all {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/service"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -64,7 +64,7 @@ type Second struct {
 
 // Run runs a variant.
 func (e *Experiment) Run(v Variant, seed uint64) Series {
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	wasted := 0
 	servers := v.Build(w, func(r *service.Request) {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Figure is the result of a comparison as charts.
@@ -38,7 +38,7 @@ func Draw(id string, seed uint64, set Settings, progress func(Figure)) (figure F
 	d, ok := drawings()[id]
 	if !ok {
 		known := each(All(), func(c Comparison) string { return c.ID })
-		return figure, &scenarios.UnknownError{What: "comparison", Name: id, Known: known}
+		return figure, &runner.UnknownError{What: "comparison", Name: id, Known: known}
 	}
 	if err := set.check(d.sliders); err != nil {
 		return figure, err

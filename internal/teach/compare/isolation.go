@@ -10,8 +10,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/transaction"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -51,7 +51,7 @@ func Isolation(level string, seed uint64, set Settings) IsolationRow {
 	promised, _ := isolation.Find(level)
 	row := IsolationRow{Level: level, Runs: runs, Found: make(map[string]int)}
 	var found []checkers.Violation
-	scenario := scenarios.New("isolation", func(w *sim.World) scenarios.Setup {
+	scenario := runner.New("isolation", func(w *sim.World) runner.Setup {
 		setup := transactions(w, level, set)
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
 			found = isolation.Judge(w.History()).Violations(isolation.StrictSerializable)
@@ -60,7 +60,7 @@ func Isolation(level string, seed uint64, set Settings) IsolationRow {
 		return setup
 	})
 	for i := range uint64(runs) {
-		result, err := scenario.Run(context.Background(), scenarios.Config{Seed: seed*runs + i})
+		result, err := scenario.Run(context.Background(), runner.Config{Seed: seed*runs + i})
 		if err != nil || result.Verdict != checkers.Holds {
 			panic(fmt.Sprintf("compare: a run with the level %s: %v, %v", level, err, result.Violations))
 		}
@@ -81,7 +81,7 @@ func (a Anomaly) is(v checkers.Violation) bool {
 }
 
 // transactions adds a coordinator and two shards with two lists.
-func transactions(w *sim.World, level string, set Settings) scenarios.Setup {
+func transactions(w *sim.World, level string, set Settings) runner.Setup {
 	o := transaction.Options{Coordinators: []sim.NodeID{1}, Shards: []sim.NodeID{2, 3}, Rules: transaction.Correct()}
 	o.Rules.Isolate(level)
 	w.AddNode("coordinator", func() sim.Node { return transaction.NewCoordinator(o) })
@@ -91,9 +91,9 @@ func transactions(w *sim.World, level string, set Settings) scenarios.Setup {
 	for _, alternative := range transaction.Alternatives() {
 		w.Buggify(alternative, 10*choice.Percent)
 	}
-	return scenarios.Setup{
-		Workload: scenarios.Workload{
-			Store: func(p *sim.Process) scenarios.Store { return transaction.NewClient(p, o.Coordinators) },
+	return runner.Setup{
+		Workload: runner.Workload{
+			Store: func(p *sim.Process) runner.Store { return transaction.NewClient(p, o.Coordinators) },
 			Keys:  set.of(isolationLists), Clients: set.of(isolationClients), Operations: 2 * set.of(isolationClients),
 			Functions: []history.Function{history.Txn}, Failed: transaction.ErrAborted,
 		},

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -61,7 +61,7 @@ func (d *database) serve(p *sim.Process) {
 // RunMigration runs a migration for ten seconds. Two application servers write, and one of them crashes five times a
 // second. Databases don't fail, and nothing is lost on the network.
 func RunMigration(m Migration, seed uint64, set Settings) MigrationResult {
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	const end = 10 * time.Second
 	rows, up := uint64(set.of(migrationRows)), set.duration(migrationCrashes)

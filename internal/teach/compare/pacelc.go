@@ -5,8 +5,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/stats"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -53,7 +53,7 @@ const (
 // PACELC runs a design in three regions, without faults.
 func PACELC(d Design, seed uint64, set Settings) PACELCRow {
 	percent := time.Duration(set.of(pacelcDistance))
-	w := scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})
+	w := runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})
 	defer w.Close()
 	w.Network().SetLatency(network.Constant(0)) // until all nodes have a region
 	deployment := d.Deploy(w, len(Regions), pacelcRoundTrip*percent/100)

@@ -7,9 +7,10 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	sharded "seedbed.example/protocols/partition"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -99,7 +100,7 @@ type shardedCluster struct {
 }
 
 func newShardedCluster(s Sharding, seed uint64, set Settings) *shardedCluster {
-	c := &shardedCluster{World: scenarios.NewWorld(sim.Options{Choices: choice.Seed(seed)})}
+	c := &shardedCluster{World: runner.NewWorld(sim.Options{Choices: choice.Seed(seed)})}
 	o := sharded.Options{Coordinator: 1, First: shardedServers, Assignment: s.assignment, SplitOver: s.splitOver, Retry: 200 * time.Millisecond}
 	if s.stop {
 		o.Small = shardedKeys
@@ -126,7 +127,7 @@ func newShardedCluster(s Sharding, seed uint64, set Settings) *shardedCluster {
 			}
 		})
 	}
-	c.RunWhile(func() bool { return !c.ClientsFinished() || !c.coordinator.Settled() }, sim.MaxTime)
+	c.RunWhile(func() bool { return !(*engine.World)(c.World).ClientsFinished() || !c.coordinator.Settled() }, sim.MaxTime)
 	for _, id := range o.Servers {
 		c.Disk(id).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 2 * time.Millisecond, Extra: 4 * time.Millisecond}})
 	}

@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
 // Sections returns the figures and charts for the page of a run. There are none for other scenarios, or for a run with
 // too few operations to measure.
-func Sections(r *scenarios.Result) []chart.Section {
+func Sections(r *runner.Result) []chart.Section {
 	const enough = 20
 	f, ok := FiguresOf(r)
 	c := clusterOf(r)

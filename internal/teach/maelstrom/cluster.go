@@ -7,10 +7,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -31,7 +32,7 @@ const (
 type cluster struct {
 	fixed
 	world    *sim.World
-	values   scenarios.Values
+	values   runner.Values
 	span     time.Duration
 	recovery time.Duration // from the end of the faults to the final reads
 
@@ -51,7 +52,7 @@ type cluster struct {
 	unread   map[string]string // the lines that are held back for each node
 }
 
-func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
+func newCluster(w *sim.World, values runner.Values, f fixed) *cluster {
 	c := &cluster{fixed: f, world: w, values: values, span: values.Duration("span"), addresses: map[string]sim.NodeID{}}
 	c.linesOf = make(map[string]int)
 	c.recovery = shortRecovery
@@ -76,10 +77,10 @@ func newCluster(w *sim.World, values scenarios.Values, f fixed) *cluster {
 	return c
 }
 
-func (c *cluster) setup() scenarios.Setup {
+func (c *cluster) setup() runner.Setup {
 	// Each request has a timeout, so clients finish by themselves.
-	setup := scenarios.Setup{Check: c.check, Faults: "calm", Core: len(c.nodes), Bound: MaxTimeLimit}
-	friend.Of(&setup).SetFaults(len(c.nodes), c.partitions())
+	setup := runner.Setup{Check: c.check, Faults: "calm", Core: len(c.nodes), Bound: MaxTimeLimit}
+	setup.SetFaults(len(c.nodes), c.partitions())
 	return setup
 }
 
@@ -93,7 +94,7 @@ func (c *cluster) addNode(i int) {
 	if c.values["executable"] != "" {
 		executable = "./" + c.values["executable"]
 	}
-	c.addresses[name] = sim.NodeID(friend.Of(c.world).AddPiped(name, friend.Piped{
+	c.addresses[name] = sim.NodeID(host.Of((*engine.World)(c.world)).AddPiped(name, host.Piped{
 		Package: c.values["package"], Executable: executable, Dir: c.values["directory"],
 		Args: c.arguments, Race: c.values["race"] == "yes",
 		After:  int64(start),
@@ -204,7 +205,9 @@ func (c *cluster) unknown(reason string) (checkers.Verdict, []checkers.Violation
 	return checkers.Unknown, nil
 }
 
-func (c *cluster) driver() surroundings.Driver { return friend.Of(c.world).Surroundings().Driver }
+func (c *cluster) driver() surroundings.Driver {
+	return host.Of((*engine.World)(c.world)).Surroundings().Driver
+}
 
 // nodeOf returns the node that a client of the history uses.
 func (c *cluster) nodeOf(client int) string { return "n" + strconv.Itoa((client-1)%len(c.nodes)) }

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
@@ -23,9 +23,9 @@ type Figures struct {
 }
 
 // Ran reports whether a run is one of this package's scenario.
-func Ran(r *scenarios.Result) bool { return clusterOf(r) != nil }
+func Ran(r *runner.Result) bool { return clusterOf(r) != nil }
 
-func clusterOf(r *scenarios.Result) *cluster {
+func clusterOf(r *runner.Result) *cluster {
 	for _, id := range r.World.Servers() {
 		if s, ok := r.World.Node(id).(*service); ok {
 			return s.cluster
@@ -35,7 +35,7 @@ func clusterOf(r *scenarios.Result) *cluster {
 }
 
 // FiguresOf returns the figures of a run of the scenario. Ok is false if it has had no operations.
-func FiguresOf(r *scenarios.Result) (f Figures, ok bool) {
+func FiguresOf(r *runner.Result) (f Figures, ok bool) {
 	c := clusterOf(r)
 	if c == nil || c.operations == 0 {
 		return f, false

@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	properties "seedbed.example/checkers/workload"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
@@ -47,7 +47,7 @@ func newKafka(c *cluster) workload {
 	return &kafka{
 		cluster: c, keys: newKeys(c), positions: make([]offsets, c.values.Int("clients")),
 		highest: offsets{}, committed: offsets{}, sends: map[string][]sent{},
-		satisfied: scenarios.Satisfies(c.world, properties.Kafka{}),
+		satisfied: runner.Satisfies(c.world, properties.Kafka{}),
 	}
 }
 

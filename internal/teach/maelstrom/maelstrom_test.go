@@ -17,8 +17,8 @@ import (
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/scenarios"
 )
 
 func TestMain(m *testing.M) {
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 // hunt returns a hunt of the bundled solution. Settings are pairs such as "nodes=3".
 func hunt(t testing.TB, workload, bug, settings string) explore.Hunt {
 	arguments, _ := json.Marshal(strings.Fields(workload + " " + bug))
-	values := scenarios.Values{
+	values := runner.Values{
 		"directory": "solution", "package": ".", "arguments": string(arguments), "workload": workload,
 		"consistency-models": "strict-serializable", "nodes": "3", "clients": "6", "span": "5s", "operations": "60",
 	}
@@ -43,10 +43,10 @@ func hunt(t testing.TB, workload, bug, settings string) explore.Hunt {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return explore.Hunt{Scenario: s, Config: scenarios.Config{Parameters: maps.Clone(values)}}
+	return explore.Hunt{Scenario: s, Config: runner.Config{Parameters: maps.Clone(values)}}
 }
 
-func run(t testing.TB, h explore.Hunt, seed uint64, record bool) *scenarios.Result {
+func run(t testing.TB, h explore.Hunt, seed uint64, record bool) *runner.Result {
 	h.Config.Seed, h.Config.Record = seed, record
 	r, err := h.Scenario.Run(t.Context(), h.Config)
 	if err != nil {

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
@@ -18,7 +18,7 @@ type registers struct {
 }
 
 func newRegisters(c *cluster) workload {
-	return &registers{cluster: c, linearizable: scenarios.Linearizable(c.world, "kv")}
+	return &registers{cluster: c, linearizable: runner.Linearizable(c.world, "kv")}
 }
 
 func (g *registers) operate(c *client) {

@@ -4,8 +4,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
 )
 
 // Real nodes that send or compute without end are held back by their CPU, and Maelstrom's test ends on time. Simulated
@@ -15,7 +16,7 @@ import (
 const mostMessages = 100_000
 
 func (c *cluster) flood(last *message) {
-	friend.Of(c.world).Unsupported("flood", "the nodes have sent %s within one second, more than Maelstrom could "+
+	host.Of((*engine.World)(c.world)).Unsupported("flood", "the nodes have sent %s within one second, more than Maelstrom could "+
 		"carry. Look for replies that are answered again, or retries without a pause. The last was %s -> %s %s",
 		prose.LargeCount(mostMessages, "message"), last.src, last.dest, clip(last.String(), longestText))
 }
@@ -34,7 +35,7 @@ func (c *cluster) watchForLoops(before, streak int64) {
 		}
 		for i := 0; streak >= enough && i < len(c.nodes); i++ {
 			if in := w.Waiting(c.addresses[c.nodes[i]]); strings.Contains(in, "a busy loop") {
-				friend.Of(w).Unsupported("loop", "%s computes without a pause, so the run would take hours. It is in %s",
+				host.Of((*engine.World)(w)).Unsupported("loop", "%s computes without a pause, so the run would take hours. It is in %s",
 					c.nodes[i], strings.TrimSpace(in))
 				return
 			}

@@ -8,8 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -35,37 +34,37 @@ var (
 
 // Scenario returns the scenario for runs with these parameters. Those that are free text, such as the program, can
 // have no other value in it.
-func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
-	text := func(id string) scenarios.Parameter { return scenarios.OneOf(id, "", parameters[id]) }
+func Scenario(parameters runner.Values) (*runner.Scenario, error) {
+	text := func(id string) runner.Parameter { return runner.OneOf(id, "", parameters[id]) }
 	fixed, err := readFixed(parameters)
 	if err != nil {
 		return nil, err
 	}
 	// A share of fewer operations would say something else, so shrinking only leaves out those that succeed.
-	operations := scenarios.Int("operations", "", 300, 0, MaxOperations)
+	operations := runner.Int("operations", "", 300, 0, MaxOperations)
 	operations.Size = fixed.availability == 0 || fixed.availability == 1
-	s := &scenarios.Scenario{
+	s := &runner.Scenario{
 		ID:      ID,
 		Summary: "a program that speaks Maelstrom's protocol",
-		Parameters: []scenarios.Parameter{
+		Parameters: []runner.Parameter{
 			text("directory"), text("package"), text("arguments"), text("availability"), text("consistency-models"),
-			scenarios.OneOf("race", "", "no", "yes"),
-			scenarios.OneOf("workload", "", Workloads()...),
+			runner.OneOf("race", "", "no", "yes"),
+			runner.OneOf("workload", "", Workloads()...),
 			operations,
 			// A program may be written for one number of nodes, so shrinking leaves that alone.
-			scenarios.Int("nodes", "", 5, 1, MaxNodes),
-			scenarios.Int("clients", "", 5, 1, MaxClients),
-			scenarios.Duration("span", "", time.Minute, 2*firstOperation, MaxTimeLimit),
-			scenarios.Duration("latency", "", 0, 0, MaxLatency),
-			scenarios.OneOf("latency-dist", "", Distributions...),
-			scenarios.OneOf("nemesis", "", "none", "partition", "outage"),
-			scenarios.Duration("nemesis-interval", "", 10*time.Second, time.Millisecond, MaxTimeLimit),
-			scenarios.OneOf("topology", "", Topologies...),
-			scenarios.Int("key-count", "", 10, 1, MaxKeys),
-			scenarios.Int("max-txn-length", "", 4, 1, MaxTxnLength),
-			scenarios.Int("max-writes-per-key", "", 16, 1, MaxOperations),
+			runner.Int("nodes", "", 5, 1, MaxNodes),
+			runner.Int("clients", "", 5, 1, MaxClients),
+			runner.Duration("span", "", time.Minute, 2*firstOperation, MaxTimeLimit),
+			runner.Duration("latency", "", 0, 0, MaxLatency),
+			runner.OneOf("latency-dist", "", Distributions...),
+			runner.OneOf("nemesis", "", "none", "partition", "outage"),
+			runner.Duration("nemesis-interval", "", 10*time.Second, time.Millisecond, MaxTimeLimit),
+			runner.OneOf("topology", "", Topologies...),
+			runner.Int("key-count", "", 10, 1, MaxKeys),
+			runner.Int("max-txn-length", "", 4, 1, MaxTxnLength),
+			runner.Int("max-writes-per-key", "", 16, 1, MaxOperations),
 		},
-		Build: func(w *sim.World, values scenarios.Values, _ string) scenarios.Setup {
+		Build: func(w *sim.World, values runner.Values, _ string) runner.Setup {
 			return newCluster(w, values, fixed).setup()
 		},
 	}
@@ -73,9 +72,9 @@ func Scenario(parameters scenarios.Values) (*scenarios.Scenario, error) {
 		s.Parameters = append(s.Parameters, text("executable"))
 	}
 	if parameters["overlap"] != "" { // and so do those of tests without it
-		s.Parameters = append(s.Parameters, scenarios.OneOf("overlap", "", "no", "yes"))
+		s.Parameters = append(s.Parameters, runner.OneOf("overlap", "", "no", "yes"))
 	}
-	friend.Of(s).SetGeneral()
+	s.SetGeneral()
 	return s, nil
 }
 
@@ -86,7 +85,7 @@ type fixed struct {
 	levels       []isolation.Level
 }
 
-func readFixed(parameters scenarios.Values) (f fixed, err error) {
+func readFixed(parameters runner.Values) (f fixed, err error) {
 	if text := parameters["arguments"]; text != "" && json.Unmarshal([]byte(text), &f.arguments) != nil {
 		return f, fmt.Errorf("parameter arguments: %q: want a JSON array of strings", text)
 	}
@@ -105,7 +104,7 @@ func readFixed(parameters scenarios.Values) (f fixed, err error) {
 		}
 		level, ok := isolation.Find(strings.TrimSpace(name))
 		if !ok {
-			unknown := &scenarios.UnknownError{What: "consistency model", Name: name}
+			unknown := &runner.UnknownError{What: "consistency model", Name: name}
 			for _, l := range isolation.AllLevels() {
 				unknown.Known = append(unknown.Known, strings.ReplaceAll(l.String(), " ", "-"))
 			}

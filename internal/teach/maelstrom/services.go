@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -40,7 +41,7 @@ type service struct {
 // Start implements [sim.Node].
 func (s *service) Start(env sim.Env) {
 	s.env = env
-	sketch.Attach(env, func(picture *sketch.Sketch) { picture.Role("service") })
+	narrate.Attach(env, func(picture *sketch.Sketch) { picture.Role("service") })
 }
 
 // Unused keeps a service out of the page of a run that does not need it.

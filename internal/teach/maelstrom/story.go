@@ -8,8 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -17,7 +18,7 @@ import (
 type Log struct{ Sent, Received, Stderr bool }
 
 // Lines returns all those events of a recorded run.
-func (l Log) Lines(r *scenarios.Result) (lines []string) {
+func (l Log) Lines(r *runner.Result) (lines []string) {
 	events := r.World.Trace().Events
 	for _, e := range events {
 		switch {
@@ -37,7 +38,7 @@ func stamp(at time.Duration, text string) string {
 	return fmt.Sprintf("%12v  %s", at.Round(time.Microsecond), text)
 }
 
-func describe(w *sim.World, sent *sim.TraceEvent, longest int) string {
+func describe(w *engine.World, sent *sim.TraceEvent, longest int) string {
 	return fmt.Sprintf("%s -> %s %s", w.Name(sent.Node), w.Name(sent.Peer), clip(sent.Detail, longest))
 }
 
@@ -67,7 +68,7 @@ var logTime = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
 
 // Story returns the messages, faults and log lines that show how a recorded run has failed. It also returns how many
 // further messages there were.
-func Story(r *scenarios.Result) (lines []string, omitted int) {
+func Story(r *runner.Result) (lines []string, omitted int) {
 	const most = 40
 	all := storyLines(r, other+1)
 	if len(all) > most {
@@ -92,7 +93,7 @@ func Story(r *scenarios.Result) (lines []string, omitted int) {
 }
 
 // storyLines returns a line for each event. From a rank on, repetitions share one.
-func storyLines(r *scenarios.Result, folded int) (all []*storyLine) {
+func storyLines(r *runner.Result, folded int) (all []*storyLine) {
 	w, events := r.World, r.World.Trace().Events
 	ranks, dropped := rankEvents(r), make(map[uint64]bool)
 	if evidence := explain.Evidence(r); len(evidence) > 0 { // what follows the last of it can't be the cause
@@ -133,7 +134,7 @@ func storyLines(r *scenarios.Result, folded int) (all []*storyLine) {
 }
 
 // fault describes a partition, or the pause of a goroutine.
-func fault(w *sim.World, e *sim.TraceEvent, rank int) (string, int) {
+func fault(w *engine.World, e *sim.TraceEvent, rank int) (string, int) {
 	switch {
 	case e.Node != 0:
 		return w.Name(e.Node) + ": " + e.Name, min(rank, related)
@@ -144,7 +145,7 @@ func fault(w *sim.World, e *sim.TraceEvent, rank int) (string, int) {
 }
 
 // rankEvents returns the rank of each event by its ID.
-func rankEvents(r *scenarios.Result) []int {
+func rankEvents(r *runner.Result) []int {
 	w, events := r.World, r.World.Trace().Events
 	ranks := slices.Repeat([]int{other}, len(events)+1)
 	follows := make([]bool, len(events)+1) // from a request that shows the violation

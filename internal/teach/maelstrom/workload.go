@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	properties "seedbed.example/checkers/workload"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/history"
 )
 
@@ -100,7 +100,7 @@ type uniqueIDs struct {
 }
 
 func newUniqueIDs(c *cluster) workload {
-	return uniqueIDs{scenarios.Satisfies(c.world, properties.UniqueIDs{})}
+	return uniqueIDs{runner.Satisfies(c.world, properties.UniqueIDs{})}
 }
 
 func (uniqueIDs) operate(c *client) {

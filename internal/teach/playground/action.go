@@ -8,8 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -28,7 +29,7 @@ type Action struct {
 	Operation string `json:"operation,omitzero"` // its name in the menu
 	Value     string `json:"value,omitzero"`     // that it writes
 
-	// These select a message, as a [steer.Message] does.
+	// These select a message, as a [conduct.Message] does.
 	Message string          `json:"message,omitzero"`
 	Sent    faults.Duration `json:"sent,omitzero"`
 	Skip    int             `json:"skip,omitzero"`
@@ -140,11 +141,11 @@ func (t *trial) withFaults(plan faults.Plan) faults.Plan {
 }
 
 // scheduleMessage schedules the action with this index, if it is about a message.
-func (t *trial) scheduleMessage(w *sim.World, i int) {
-	a, messages := t.Actions[i], friend.Of(w).Messages()
-	do := map[string]func(steer.Message) error{
+func (t *trial) scheduleMessage(w *engine.World, i int) {
+	a, messages := t.Actions[i], conduct.Messages{World: w}
+	do := map[string]func(conduct.Message) error{
 		"drop": messages.Drop, "deliver": messages.Deliver,
-		"delay": func(m steer.Message) error { return messages.Delay(m, delayedBy) },
+		"delay": func(m conduct.Message) error { return messages.Delay(m, delayedBy) },
 	}[a.Do]
 	if do == nil {
 		return
@@ -152,7 +153,7 @@ func (t *trial) scheduleMessage(w *sim.World, i int) {
 	t.effects[i].missed = notReached
 	w.At(time.Duration(a.At), func() {
 		t.effects[i].missed = ""
-		m := steer.Message{From: int(a.Node), To: int(a.Peer), Name: a.Message, Sent: time.Duration(a.Sent),
+		m := conduct.Message{From: int(a.Node), To: int(a.Peer), Name: a.Message, Sent: time.Duration(a.Sent),
 			Skip: a.Skip}
 		if err := do(m); err != nil {
 			t.effects[i].missed = err.Error()

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -71,7 +71,7 @@ func anyAction(random *rand.Rand, run *trial, at time.Duration) Action {
 }
 
 func TestActionsKeepThePastAndNeverFailCorrectCode(t *testing.T) {
-	known, done := builtin.All(), make(map[string]bool)
+	known, done := bundled.All(), make(map[string]bool)
 	for _, s := range known {
 		for _, seed := range slow.Seeds(2, 30) {
 			random, run := rand.New(rand.NewPCG(seed, uint64(len(s.ID)))), played(t, known, s.ID, correctVariant)
@@ -94,8 +94,8 @@ func TestActionsKeepThePastAndNeverFailCorrectCode(t *testing.T) {
 }
 
 // letters has a server to which another one sends a, b and c at 10 ms. They arrive at 20 ms, in this order.
-func letters(received *string) []*scenarios.Scenario {
-	return []*scenarios.Scenario{scenarios.New("letters", func(w *sim.World) scenarios.Setup {
+func letters(received *string) []*runner.Scenario {
+	return []*runner.Scenario{runner.New("letters", func(w *sim.World) runner.Setup {
 		*received = ""
 		w.Network().SetLatency(network.Constant(10 * ms))
 		w.Serve("sender", func(p *sim.Process) {
@@ -110,7 +110,7 @@ func letters(received *string) []*scenarios.Scenario {
 				*received += fmt.Sprint(m, w.Now().Milliseconds(), " ")
 			}
 		})
-		return scenarios.Setup{}
+		return runner.Setup{}
 	})}
 }
 
@@ -171,22 +171,22 @@ func TestImpossibleActionsAreRefused(t *testing.T) {
 		`{"do": "request", "client": 1, "operation": "read x", "node": 4}`:    "want one of the servers [1 2 3]",
 		`{"do": "request", "client": 1, "operation": "write x", "value": ""}`: "want 1 to 8 letters",
 	} {
-		e, _ := opening(t.Context(), builtin.All(), "raft", "")
+		e, _ := opening(t.Context(), bundled.All(), "raft", "")
 		if err := json.Unmarshal([]byte("["+actions+"]"), &e.Actions); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := try(t.Context(), builtin.All(), e); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := try(t.Context(), bundled.All(), e); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", actions, err, want)
 		}
 	}
 }
 
 func TestShrinkingKeepsTheActionsThatMatter(t *testing.T) {
-	e, _ := opening(t.Context(), builtin.All(), "outbox", "")
+	e, _ := opening(t.Context(), bundled.All(), "outbox", "")
 	drop := outboxStart().variants[0].solution[0]
 	e.Actions = []Action{on(52*ms, "pause", 3), drop, on(100*ms, "resume", 3)}
 	var a answer
-	if err := a.shrink(t.Context(), builtin.All(), e); err != nil || !slices.Equal(a.Run.Actions, []Action{drop}) {
+	if err := a.shrink(t.Context(), bundled.All(), e); err != nil || !slices.Equal(a.Run.Actions, []Action{drop}) {
 		t.Errorf("got %+v and %v, want only the drop", a.Run, err)
 	}
 }
@@ -205,7 +205,7 @@ func TestAddressesOfTheReleaseGiveTheSameRuns(t *testing.T) {
 		if err := json.Unmarshal([]byte("{"+address), &e); err != nil {
 			t.Fatal(err)
 		}
-		run, err := try(t.Context(), builtin.All(), &e)
+		run, err := try(t.Context(), bundled.All(), &e)
 		if err != nil {
 			t.Fatal(err)
 		}

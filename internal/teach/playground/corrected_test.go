@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
 )
 
 // markedLines returns the steps of a page that have a mark.
@@ -53,7 +53,7 @@ var markedSteps = map[string]struct{ bug, instead []string }{
 }
 
 func TestWithoutTheBugDiffersInTheBugAlone(t *testing.T) {
-	known := builtin.All()
+	known := bundled.All()
 	for _, s := range known {
 		for _, v := range startOf(s).variants {
 			if v.id == correctVariant {

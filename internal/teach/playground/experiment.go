@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/surroundings"
+	"seedbed.example/internal/runner"
 	"seedbed.example/network"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -80,11 +80,11 @@ func (e *Experiment) setVersion() {
 	}
 }
 
-// steered reports whether the run needs more than a [scenarios.Config].
+// steered reports whether the run needs more than a [runner.Config].
 func (e *Experiment) steered() bool { return e.Script != nil || len(e.Actions) > 0 }
 
-func (e *Experiment) config() scenarios.Config {
-	c := scenarios.Config{
+func (e *Experiment) config() runner.Config {
+	c := runner.Config{
 		Seed: e.Seed, Parameters: e.Parameters, Mistake: e.Mistake, Choices: e.Choices, Overrides: e.Overrides,
 		LimitPlan: true, Mixed: true,
 	}
@@ -95,7 +95,7 @@ func (e *Experiment) config() scenarios.Config {
 }
 
 // planned returns the experiment with the plan that was drawn for it.
-func (e *Experiment) planned(r *scenarios.Result) *Experiment {
+func (e *Experiment) planned(r *runner.Result) *Experiment {
 	same := *e
 	if len(e.Actions) == 0 { // otherwise the plan of the run has their faults too
 		same.Plan = r.Plan
@@ -105,16 +105,16 @@ func (e *Experiment) planned(r *scenarios.Result) *Experiment {
 }
 
 // scenario returns the scenario of the experiment, with its additional check.
-func (e *Experiment) scenario(known []*scenarios.Scenario) (*scenarios.Scenario, error) {
-	s, err := scenarios.Find(known, e.Scenario)
+func (e *Experiment) scenario(known []*runner.Scenario) (*runner.Scenario, error) {
+	s, err := runner.Find(known, e.Scenario)
 	if err != nil || !e.Linearizable {
 		return s, err
 	}
 	if s.Model == "" {
 		return nil, fmt.Errorf("linearizable: the scenario %s has no model to check against", s.ID)
 	}
-	return extended(s, func(w *sim.World, _ scenarios.Values, setup *scenarios.Setup) {
-		own, linearizable := setup.Check, scenarios.Linearizable(w, s.Model)
+	return extended(s, func(w *sim.World, _ runner.Values, setup *runner.Setup) {
+		own, linearizable := setup.Check, runner.Linearizable(w, s.Model)
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
 			if verdict, found := linearizable(); verdict != checkers.Holds || own == nil {
 				return verdict, found
@@ -125,9 +125,9 @@ func (e *Experiment) scenario(known []*scenarios.Scenario) (*scenarios.Scenario,
 }
 
 // extended returns a scenario that also calls extend when it builds a world.
-func extended(s *scenarios.Scenario, extend func(*sim.World, scenarios.Values, *scenarios.Setup)) *scenarios.Scenario {
+func extended(s *runner.Scenario, extend func(*sim.World, runner.Values, *runner.Setup)) *runner.Scenario {
 	other := *s
-	other.Build = func(w *sim.World, values scenarios.Values, mistake string) scenarios.Setup {
+	other.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup := s.Build(w, values, mistake)
 		extend(w, values, &setup)
 		return setup
@@ -138,9 +138,9 @@ func extended(s *scenarios.Scenario, extend func(*sim.World, scenarios.Values, *
 // A trial is a recorded run of an experiment.
 type trial struct {
 	*Experiment
-	*scenarios.Result
-	scenario *scenarios.Scenario // with which the run can be repeated, if the context has the script
-	script   *steer.Script       // nil if the seed draws the operations
+	*runner.Result
+	scenario *runner.Scenario // with which the run can be repeated, if the context has the script
+	script   *steer.Script    // nil if the seed draws the operations
 	start    *start
 
 	menu    menu
@@ -152,7 +152,7 @@ type trial struct {
 }
 
 // try runs an experiment.
-func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*trial, error) {
+func try(ctx context.Context, known []*runner.Scenario, e *Experiment) (*trial, error) {
 	s, err := e.scenario(known)
 	if err != nil {
 		return nil, err
@@ -170,7 +170,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 	if len(e.Actions) > 0 { // a fault of the user that exceeds a limit is refused, and not left out
 		config.Plan, config.LimitPlan = t.withFaults(config.Plan), false
 	}
-	t.Result, err = friend.Of(t.scenario).RunIn(ctx, config, surroundings.Run{Script: t.script})
+	t.Result, err = t.scenario.RunIn(ctx, config, surroundings.Run{Script: t.script})
 	if t.invalid != nil {
 		return nil, t.invalid
 	}
@@ -178,7 +178,7 @@ func try(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (*tria
 }
 
 // prepare schedules the script and the actions in a world that has been built.
-func (t *trial) prepare(w *sim.World, values scenarios.Values, setup *scenarios.Setup) {
+func (t *trial) prepare(w *sim.World, values runner.Values, setup *runner.Setup) {
 	t.skipsReady = setup.Ready != nil
 	setup.Ready = nil // a person decides when faults and requests come, at times of the run
 	if t.span = setup.Span; values["span"] != "" {
@@ -186,13 +186,13 @@ func (t *trial) prepare(w *sim.World, values scenarios.Values, setup *scenarios.
 	} else if t.span == 0 {
 		t.span = 5 * time.Second // the default of a Setup
 	}
-	t.menu = newMenu(t.start, w, values, &setup.Workload)
+	t.menu = newMenu(t.start, (*engine.World)(w), values, &setup.Workload)
 	for i, a := range t.Actions {
 		if time.Duration(a.At) >= t.span {
 			t.invalid = fmt.Errorf("action %d: at: %v: want less than %v, when the faults end", i+1, a.At, t.span)
 			return
 		}
-		t.scheduleMessage(w, i)
+		t.scheduleMessage((*engine.World)(w), i)
 	}
 	if t.Script == nil {
 		return

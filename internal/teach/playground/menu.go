@@ -9,7 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/steer"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -36,7 +37,7 @@ func drawn(name, purpose string, answers ...uint64) operation {
 }
 
 // newMenu returns the menu of a world to which the clients of the workload have not been added yet.
-func newMenu(s *start, w *sim.World, values scenarios.Values, l *scenarios.Workload) menu {
+func newMenu(s *start, w *engine.World, values runner.Values, l *runner.Workload) menu {
 	setting := func(name string, field int) int {
 		if values[name] != "" {
 			return values.Int(name)

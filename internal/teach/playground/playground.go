@@ -15,9 +15,9 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/scenarios"
 )
 
 // A request asks for one thing.
@@ -51,12 +51,12 @@ type answer struct {
 }
 
 type scenario struct {
-	ID         string                `json:"id"`
-	Title      string                `json:"title"`
-	Summary    string                `json:"summary"`
-	Parameters []scenarios.Parameter `json:"parameters"`
-	Mistakes   []mistake.Mistake     `json:"mistakes"`
-	Variants   []named               `json:"variants"`
+	ID         string             `json:"id"`
+	Title      string             `json:"title"`
+	Summary    string             `json:"summary"`
+	Parameters []runner.Parameter `json:"parameters"`
+	Mistakes   []mistake.Mistake  `json:"mistakes"`
+	Variants   []named            `json:"variants"`
 }
 
 type named struct {
@@ -73,7 +73,7 @@ type comparison struct {
 
 // Answer answers a request in JSON. While it draws a comparison, it passes answers with the unfinished figure to
 // progress, unless that is nil.
-func Answer(ctx context.Context, known []*scenarios.Scenario, text []byte, progress func([]byte)) []byte {
+func Answer(ctx context.Context, known []*runner.Scenario, text []byte, progress func([]byte)) []byte {
 	var r request
 	var a answer
 	err := json.Unmarshal(text, &r)
@@ -107,7 +107,7 @@ func (a *answer) encode() []byte {
 	return text
 }
 
-func (a *answer) answer(ctx context.Context, known []*scenarios.Scenario, r *request, progress func(*answer)) error {
+func (a *answer) answer(ctx context.Context, known []*runner.Scenario, r *request, progress func(*answer)) error {
 	var err error
 	switch {
 	case r.List:
@@ -135,12 +135,12 @@ func (a *answer) answer(ctx context.Context, known []*scenarios.Scenario, r *req
 	return err
 }
 
-func (a *answer) list(known []*scenarios.Scenario) {
-	a.Scenarios = each(known, func(s *scenarios.Scenario) scenario {
+func (a *answer) list(known []*runner.Scenario) {
+	a.Scenarios = each(known, func(s *runner.Scenario) scenario {
 		start := startOf(s)
 		return scenario{
 			ID: s.ID, Title: start.title, Summary: s.Summary,
-			Parameters: append([]scenarios.Parameter{}, s.Parameters...),
+			Parameters: append([]runner.Parameter{}, s.Parameters...),
 			Mistakes:   append([]mistake.Mistake{}, s.Mistakes...),
 			Variants:   each(start.variants, func(v variant) named { return named{v.id, v.label()} }),
 		}
@@ -150,7 +150,7 @@ func (a *answer) list(known []*scenarios.Scenario) {
 	})
 }
 
-func (a *answer) run(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+func (a *answer) run(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
 	t, err := try(ctx, known, e)
 	if err != nil {
 		return err
@@ -172,7 +172,7 @@ func (a *answer) run(ctx context.Context, known []*scenarios.Scenario, e *Experi
 
 func (t *trial) page() page.Page { return triage.Page(t.scenario, t.Result) }
 
-func pageFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (string, error) {
+func pageFile(ctx context.Context, known []*runner.Scenario, e *Experiment) (string, error) {
 	t, err := try(ctx, known, e)
 	if err != nil {
 		return "", err
@@ -182,7 +182,7 @@ func pageFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (
 	return file.String(), err
 }
 
-func reproFile(ctx context.Context, known []*scenarios.Scenario, e *Experiment) (string, error) {
+func reproFile(ctx context.Context, known []*runner.Scenario, e *Experiment) (string, error) {
 	if e.steered() || e.Linearizable {
 		return "", errors.New("a repro file has no scripts, actions or further checks: share the address instead")
 	}

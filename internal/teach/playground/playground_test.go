@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/playground"
-	"seedbed.example/scenarios/builtin"
 )
 
 type answer struct {
@@ -30,14 +30,14 @@ func ask(t *testing.T, request any) (a answer) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := json.Unmarshal(playground.Answer(t.Context(), builtin.All(), text, nil), &a); err != nil {
+	if err := json.Unmarshal(playground.Answer(t.Context(), bundled.All(), text, nil), &a); err != nil {
 		t.Fatal(err)
 	}
 	return a
 }
 
 func TestPlaygroundFindsShrinksAndRuns(t *testing.T) {
-	if a := ask(t, map[string]any{"list": true}); len(a.Scenarios) != len(builtin.All()) {
+	if a := ask(t, map[string]any{"list": true}); len(a.Scenarios) != len(bundled.All()) {
 		t.Errorf("%d scenarios are listed", len(a.Scenarios))
 	}
 	next := playground.Experiment{Scenario: "lock", Mistake: "lock.noFence", Drawn: true}
@@ -96,7 +96,7 @@ func TestFilesHaveTheRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err := builtin.Lock().Run(t.Context(), repro.Config()); err != nil || r.Hash != repro.TraceHash {
+	if r, err := bundled.Lock().Run(t.Context(), repro.Config()); err != nil || r.Hash != repro.TraceHash {
 		t.Errorf("the repro file gives another run, or the error %v", err)
 	}
 }
@@ -113,7 +113,7 @@ func FuzzAnswer(f *testing.F) {
 	f.Add(`[`)
 	f.Fuzz(func(t *testing.T, request string) {
 		var a answer
-		if err := json.Unmarshal(playground.Answer(t.Context(), builtin.All()[6:7], []byte(request), nil),
+		if err := json.Unmarshal(playground.Answer(t.Context(), bundled.All()[6:7], []byte(request), nil),
 			&a); err != nil {
 			t.Fatal(err)
 		}

@@ -9,11 +9,11 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // hunt runs seeds for a moment, so that the page can show how far it is.
-func (a *answer) hunt(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+func (a *answer) hunt(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
 	const moment = 200 * time.Millisecond
 	s, err := e.scenario(known)
 	if err != nil {
@@ -40,7 +40,7 @@ func (a *answer) hunt(ctx context.Context, known []*scenarios.Scenario, e *Exper
 }
 
 // shrink finds a smaller run that fails like the experiment.
-func (a *answer) shrink(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
 	const runs, most = 3000, 5 * time.Second
 	if e.steered() {
 		return a.shrinkActions(ctx, known, e)
@@ -65,7 +65,7 @@ func (a *answer) shrink(ctx context.Context, known []*scenarios.Scenario, e *Exp
 }
 
 // shrinkActions leaves out actions, one at a time, until the violation needs all that are left.
-func (a *answer) shrinkActions(ctx context.Context, known []*scenarios.Scenario, e *Experiment) error {
+func (a *answer) shrinkActions(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
 	first, err := try(ctx, known, e)
 	if err != nil {
 		return err

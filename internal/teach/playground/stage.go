@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/models"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -103,7 +103,7 @@ func (t *trial) notTested() []string {
 // checksOtherwise reports whether the run has a setting with which the checks may no longer test the claim. The
 // variant may be nil.
 func (t *trial) checksOtherwise(v *variant) bool {
-	return slices.ContainsFunc(t.scenario.Parameters, func(p scenarios.Parameter) bool {
+	return slices.ContainsFunc(t.scenario.Parameters, func(p runner.Parameter) bool {
 		meant := t.Values[p.ID] == p.Default || v != nil && t.Values[p.ID] == v.parameters[p.ID]
 		return !meant && slices.Contains(t.start.decisive, p.ID)
 	})

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )
 
@@ -64,7 +64,7 @@ func (v variant) label() string {
 const correctVariant = "correct"
 
 // startOf returns the start of a scenario.
-func startOf(s *scenarios.Scenario) *start {
+func startOf(s *runner.Scenario) *start {
 	if bundled, ok := starts()[s.ID]; ok && bundled.fits(s) {
 		bundled.bundled = true
 		bundled.variants = append(bundled.variants, variant{
@@ -99,7 +99,7 @@ func startOf(s *scenarios.Scenario) *start {
 const generalHint = "Crash or isolate a server while a request is under way, and then send another request."
 
 // fits reports whether a scenario is the one that the start was written for, and not another with its name.
-func (s *start) fits(scenario *scenarios.Scenario) bool {
+func (s *start) fits(scenario *runner.Scenario) bool {
 	return !slices.ContainsFunc(s.variants, func(v variant) bool {
 		return scenario.Check(s.experiment(scenario.ID, v).config()) != nil
 	})
@@ -131,8 +131,8 @@ func (s *start) variantOf(e *Experiment) *variant {
 }
 
 // opening returns the experiment with which a variant of a scenario starts: the first one, unless its ID is given.
-func opening(ctx context.Context, known []*scenarios.Scenario, scenario, id string) (*Experiment, error) {
-	s, err := scenarios.Find(known, scenario)
+func opening(ctx context.Context, known []*runner.Scenario, scenario, id string) (*Experiment, error) {
+	s, err := runner.Find(known, scenario)
 	if err != nil {
 		return nil, err
 	}

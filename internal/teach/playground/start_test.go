@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/scenarios"
-	"seedbed.example/scenarios/builtin"
+	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
 // played runs the start of a variant with some actions.
-func played(t *testing.T, known []*scenarios.Scenario, scenario, variant string, actions ...Action) *trial {
+func played(t *testing.T, known []*runner.Scenario, scenario, variant string, actions ...Action) *trial {
 	t.Helper()
 	e, err := opening(t.Context(), known, scenario, variant)
 	if err != nil {
@@ -29,7 +29,7 @@ func played(t *testing.T, known []*scenarios.Scenario, scenario, variant string,
 }
 
 func TestEachStartHoldsAndBreaksAsItsHintSays(t *testing.T) {
-	known := builtin.All()
+	known := bundled.All()
 	for _, s := range known {
 		start := startOf(s)
 		if !start.bundled {
@@ -84,7 +84,7 @@ func inFlight(run *trial, at time.Duration) bool {
 // The first claim that anybody sees must not need the exact times of its solution.
 func TestTheHintOfRaftWorksAtAnyTime(t *testing.T) {
 	for at := 510 * ms; at < 900*ms; at += 37 * ms {
-		run := played(t, builtin.All(), "raft", "", on(at, "isolate", 1), send(at+500*ms, 1, "write x", "B", 2),
+		run := played(t, bundled.All(), "raft", "", on(at, "isolate", 1), send(at+500*ms, 1, "write x", "B", 2),
 			send(at+900*ms, 2, "read x", "", 1))
 		if outcome := run.stage().Outcome; outcome != "broken" {
 			t.Errorf("if the leader is isolated at %v, the outcome is %q", at, outcome)
@@ -93,7 +93,7 @@ func TestTheHintOfRaftWorksAtAnyTime(t *testing.T) {
 }
 
 func TestAClaimIsOnlyShownIfItIsChecked(t *testing.T) {
-	known := builtin.All()
+	known := bundled.All()
 	e, _ := opening(t.Context(), known, "quorum", "smallQuorums")
 	e.Actions, e.Linearizable = quorumStart().variants[0].solution, false
 	run, err := try(t.Context(), known, e)
@@ -116,7 +116,7 @@ func TestAClaimIsOnlyShownIfItIsChecked(t *testing.T) {
 }
 
 // forgetful is a register in memory.
-func forgetful(w *sim.World) scenarios.Setup {
+func forgetful(w *sim.World) runner.Setup {
 	server := w.Serve("<b>server</b>", func(p *sim.Process) {
 		var state history.Output
 		for {
@@ -129,22 +129,22 @@ func forgetful(w *sim.World) scenarios.Setup {
 			}
 		}
 	})
-	return scenarios.Setup{
-		Workload: scenarios.Workload{Store: scenarios.Server(server, time.Second)},
-		Check:    scenarios.Linearizable(w, "register"),
+	return runner.Setup{
+		Workload: runner.Workload{Store: runner.Server(server, time.Second)},
+		Check:    runner.Linearizable(w, "register"),
 	}
 }
 
 func TestScenariosOfUsersHaveAStart(t *testing.T) {
 	var sent []int
-	known := []*scenarios.Scenario{
-		scenarios.New("raft", forgetful), // only its name is that of a bundled one
-		scenarios.New("own clients", func(w *sim.World) scenarios.Setup {
-			return scenarios.Setup{Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
+	known := []*runner.Scenario{
+		runner.New("raft", forgetful), // only its name is that of a bundled one
+		runner.New("own clients", func(w *sim.World) runner.Setup {
+			return runner.Setup{Workload: runner.Workload{Client: func(c *runner.Client) {
 				c.Each(func(int) { sent = append(sent, c.Number) })
 			}}}
 		}),
-		scenarios.New("no clients", func(w *sim.World) scenarios.Setup { return scenarios.Setup{} }),
+		runner.New("no clients", func(w *sim.World) runner.Setup { return runner.Setup{} }),
 	}
 	healthy := played(t, known, "raft", "")
 	s := healthy.stage()

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
 
@@ -37,7 +37,7 @@ type deed struct {
 var errOutdated = errors.New("the run has no such thing: the address is that of another file or of other code")
 
 // change returns the run that an edit makes of another.
-func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*variant, error) {
+func (s *Session) change(ctx context.Context, r *runner.Result, e edit) (*variant, error) {
 	if e.Do == "remove" {
 		return s.remove(ctx, r, e)
 	}
@@ -57,7 +57,7 @@ func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*var
 	}
 
 	v := &variant{Result: changed, deed: deed{Text: text}}
-	taken := friend.Of(changed.World).Taken()
+	taken := conduct.Of(changed.World).Taken()
 	i := slices.IndexFunc(taken, func(t steplist.Taken) bool { return t.ID == l.added.ID })
 	if i >= 0 {
 		v.deed.Event = taken[i].Event
@@ -68,7 +68,7 @@ func (s *Session) change(ctx context.Context, r *scenarios.Result, e edit) (*var
 	return v, nil
 }
 
-func (s *Session) remove(ctx context.Context, r *scenarios.Result, e edit) (*variant, error) {
+func (s *Session) remove(ctx context.Context, r *runner.Result, e edit) (*variant, error) {
 	ofFaults, ofMessages := triage.Experiments(r)
 	all := slices.Concat(ofFaults, ofMessages)
 	i := slices.IndexFunc(all, func(x triage.Experiment) bool { return x.Event == e.Event && x.Without == e.Fault })
@@ -83,11 +83,11 @@ func (s *Session) remove(ctx context.Context, r *scenarios.Result, e edit) (*var
 }
 
 // recordChange makes a changed run. The messages that the run before it did not have arrive in time.
-func (s *Session) recordChange(ctx context.Context, before *scenarios.Result, config scenarios.Config) (*scenarios.Result, error) {
+func (s *Session) recordChange(ctx context.Context, before *runner.Result, config runner.Config) (*runner.Result, error) {
 	if config.Steps == nil {
 		return s.record(ctx, config)
 	}
-	config.Steps.Known = friend.Of(before.World).Account().Sendings()
+	config.Steps.Known = conduct.Of(before.World).Account().Sendings()
 	changed, err := s.record(ctx, config)
 	if err != nil {
 		return nil, err
@@ -98,14 +98,14 @@ func (s *Session) recordChange(ctx context.Context, before *scenarios.Result, co
 	return s.record(ctx, config)
 }
 
-func (s *Session) record(ctx context.Context, config scenarios.Config) (*scenarios.Result, error) {
+func (s *Session) record(ctx context.Context, config runner.Config) (*runner.Result, error) {
 	config.Record, config.EventLimit = true, s.runs[0].Config.EventLimit
 	return executor.Run(ctx, s.scenario, config)
 }
 
 // whyMissed says why a run has not taken a step.
-func whyMissed(step steplist.Step, r *scenarios.Result) string {
-	allowed, _ := friend.Of(r).Freedoms()
+func whyMissed(step steplist.Step, r *runner.Result) string {
+	allowed, _ := r.Freedoms()
 	switch {
 	case step.Do == steplist.Drop && !allowed.Loss:
 		return "the test's Setup allows no loss of messages"
@@ -124,28 +124,28 @@ func whyMissed(step steplist.Step, r *scenarios.Result) string {
 }
 
 // hasReached reports whether a run has come as far in its list as a step.
-func hasReached(r *scenarios.Result, step steplist.Step) bool {
-	end, _ := friend.Of(r.World).ListEnd()
+func hasReached(r *runner.Result, step steplist.Step) bool {
+	end, _ := conduct.Of(r.World).ListEnd()
 	events, list := r.World.Trace().Events, r.Config.Steps.Steps
 	if !slices.ContainsFunc(events[:end], func(e sim.TraceEvent) bool { return e.Kind == sim.ViolationEvent }) {
 		return true
 	}
 	later := list[slices.IndexFunc(list, func(s steplist.Step) bool { return s.ID == step.ID }):]
-	return slices.ContainsFunc(friend.Of(r.World).Taken(), func(t steplist.Taken) bool {
+	return slices.ContainsFunc(conduct.Of(r.World).Taken(), func(t steplist.Taken) bool {
 		return slices.ContainsFunc(later, func(s steplist.Step) bool { return s.ID == t.ID })
 	})
 }
 
 // An editor changes the list of a recorded run.
 type editor struct {
-	run   *scenarios.Result
+	run   *runner.Result
 	taken []steplist.Taken
 	steps []steplist.Step
 	added steplist.Step // the first that the edit has inserted
 }
 
-func newEditor(r *scenarios.Result) *editor {
-	taken := friend.Of(r.World).Taken()
+func newEditor(r *runner.Result) *editor {
+	taken := conduct.Of(r.World).Taken()
 	return &editor{run: r, taken: taken, steps: steplist.Merge(r.Config.Steps.Steps, taken)}
 }
 
@@ -160,7 +160,7 @@ func (l *editor) apply(e edit) (text string, err error) {
 	}
 	name, after := w.Name(sim.NodeID(e.Node)), l.stepOf(e.After)
 	crash, restart := steplist.Step{Do: steplist.Crash, Node: e.Node}, steplist.Step{Do: steplist.Restart, Node: e.Node}
-	allowed, _ := friend.Of(l.run).Freedoms()
+	allowed, _ := l.run.Freedoms()
 	if allowed.Kill && !allowed.Crash {
 		crash.Do = steplist.Kill
 	}
@@ -183,7 +183,7 @@ func (l *editor) apply(e edit) (text string, err error) {
 
 func (l *editor) applyToMessage(e edit) (text string, err error) {
 	w := l.run.World
-	delivery, ok := friend.Of(w).Account().Deliveries[e.Event]
+	delivery, ok := conduct.Of(w).Account().Deliveries[e.Event]
 	if !ok {
 		return "", errOutdated
 	}

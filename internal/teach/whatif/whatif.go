@@ -13,9 +13,10 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -23,12 +24,12 @@ import (
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 )
 
 // A Session is the work on one saved run. It is not safe for concurrent use.
 type Session struct {
-	scenario *scenarios.Scenario
+	scenario *runner.Scenario
 	pathOf   func(*store.Repro) string
 
 	edits []edit     // of the last request
@@ -37,13 +38,13 @@ type Session struct {
 
 // A variant is a recorded run, with what has come of the edit that has made it.
 type variant struct {
-	*scenarios.Result
+	*runner.Result
 	deed deed
 }
 
 // New returns the session for a recorded run. PathOf returns the file in which a changed run is saved.
-func New(s *scenarios.Scenario, r *scenarios.Result, pathOf func(*store.Repro) string) (*Session, error) {
-	if r.World.HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r) {
+func New(s *runner.Scenario, r *runner.Result, pathOf func(*store.Repro) string) (*Session, error) {
+	if host.Of(r.World).HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r) {
 		return nil, errors.New("the run has machines, programs or a database, but only one of nodes can be changed: " +
 			"seedbed view shows it")
 	}
@@ -52,11 +53,11 @@ func New(s *scenarios.Scenario, r *scenarios.Result, pathOf func(*store.Repro) s
 
 // Open returns the session for the run that the report of a saved failure tells. Replayed is the result of its exact replay.
 // If that fails without a list of steps, shrink makes one.
-func Open(ctx context.Context, shrink shrinker.Shrink, repro *store.Repro, replayed *scenarios.Result, pathOf func(*store.Repro) string) (*Session, error) {
+func Open(ctx context.Context, shrink shrinker.Shrink, repro *store.Repro, replayed *runner.Result, pathOf func(*store.Repro) string) (*Session, error) {
 	switch {
 	case replayed.Verdict != checkers.Violated:
 		replayed.Config = repro.Reported()
-	case friend.Of(replayed).Listed().Config.Steps == nil:
+	case replayed.Listed().Config.Steps == nil:
 		shrink.List(ctx, replayed)
 	}
 	run, err := triage.Record(ctx, shrink.Scenario, replayed)
@@ -133,9 +134,9 @@ func (s *Session) answer(ctx context.Context, text []byte) (*answer, error) {
 		a.NotTested = judge.FactsOf(run).Unused()
 	}
 	if run.Config.Steps != nil {
-		w := friend.Of(run.World)
+		w := run.World
 		a.Listed = true
-		a.Messages = slices.AppendSeq(a.Messages, maps.Keys(w.Account().Deliveries))
+		a.Messages = slices.AppendSeq(a.Messages, maps.Keys(conduct.Of(w).Account().Deliveries))
 		slices.Sort(a.Messages)
 	}
 	if r.Save {
@@ -166,12 +167,12 @@ func (s *Session) apply(ctx context.Context, edits []edit) error {
 }
 
 // faultsOf returns the faults of a run. Of its lost and late messages it has those that are causes, and the duplicates and drops.
-func faultsOf(r *scenarios.Result, neighbors []explain.Neighbor) []fault {
+func faultsOf(r *runner.Result, neighbors []explain.Neighbor) []fault {
 	ofFaults, ofMessages := triage.Experiments(r)
 	for i, e := range ofMessages {
 		isCause := slices.ContainsFunc(neighbors, func(n explain.Neighbor) bool { return n.Event == e.Event && n.Without == e.Without })
-		m := friend.Of(r.World).Account().Mishaps[i]
-		isStep := slices.ContainsFunc(friend.Of(r.World).Taken(), func(t steplist.Taken) bool {
+		m := conduct.Of(r.World).Account().Mishaps[i]
+		isStep := slices.ContainsFunc(conduct.Of(r.World).Taken(), func(t steplist.Taken) bool {
 			return t.ID == m.Delivery.ID && (t.Again || t.Do == steplist.Drop)
 		})
 		if isCause || isStep {
@@ -186,20 +187,20 @@ func faultsOf(r *scenarios.Result, neighbors []explain.Neighbor) []fault {
 }
 
 // save writes a run to a repro file, with only the steps that it has taken.
-func (s *Session) save(ctx context.Context, r *scenarios.Result) (path string, err error) {
+func (s *Session) save(ctx context.Context, r *runner.Result) (path string, err error) {
 	if r.Verdict == checkers.Unknown {
 		return "", errors.New("the run has no verdict, so it would test nothing: " + r.Reason)
 	}
 	config := r.Config
 	config.Record = false
 	if config.Steps != nil {
-		config.Steps = config.Steps.With(steplist.StepsOf(friend.Of(r.World).Taken()))
+		config.Steps = config.Steps.With(steplist.StepsOf(conduct.Of(r.World).Taken()))
 	}
 	short, err := executor.Run(ctx, s.scenario, config)
 	if err != nil || short.Hash != r.Hash { // a skipped step has let time pass
 		short = r
 	}
 	alone := *short
-	friend.Of(&alone).Pair(&alone) // the saved run may have a partner
+	alone.Pair(&alone) // the saved run may have a partner
 	return triage.Save(&alone, s.pathOf)
 }

@@ -14,7 +14,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )
@@ -49,13 +49,13 @@ type tester struct {
 }
 
 func newTester(t *testing.T, without ...string) tester {
-	s := scenarios.New("pings", func(w *sim.World) scenarios.Setup {
+	s := runner.New("pings", func(w *sim.World) runner.Setup {
 		w.AddNode("sender", func() sim.Node { return new(counter) })
 		w.AddNode("counter", func() sim.Node { return new(counter) })
-		return scenarios.Setup{Without: without}
+		return runner.Setup{Without: without}
 	})
 	crash := faults.Entry{At: 1500 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{2}}}
-	failed, err := s.Run(t.Context(), scenarios.Config{Mixed: true, Plan: faults.Plan{crash}})
+	failed, err := s.Run(t.Context(), runner.Config{Mixed: true, Plan: faults.Plan{crash}})
 	if err != nil {
 		t.Fatal(err)
 	}

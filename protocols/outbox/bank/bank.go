@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
 )
@@ -30,8 +30,8 @@ func Topic(bank sim.NodeID) string { return fmt.Sprintf("node %v", bank) }
 
 // Start implements [sim.Node].
 func (b *Bank) Start(env sim.Env) {
-	sketch.Attach(env, b.sketch)
-	sketch.CaptionWith(env, caption)
+	narrate.Attach(env, b.sketch)
+	narrate.CaptionWith(env, caption)
 	b.env = env
 	b.Endpoint = outbox.Open(env, &b.Books, b.credit, b.options)
 }

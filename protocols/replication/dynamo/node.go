@@ -7,8 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 )
@@ -82,9 +81,9 @@ func New(options Options) *Node {
 
 // Start implements [sim.Node].
 func (n *Node) Start(env sim.Env) {
-	sketch.Attach(env, n.sketch)
+	narrate.Attach(env, n.sketch)
 	n.env = env
-	n.heard = !friend.DiscardsLog(env)
+	n.heard = !narrate.DiscardsLog(env)
 	var err error
 	if n.data, err = openStore(env.Disk(), env.ID()); err != nil {
 		env.Halt(err)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -12,7 +13,7 @@ import (
 
 func (n *Node) noteRepeated(client sim.NodeID, m *Put) {
 	if n.heard {
-		n.env.Log("ignores write %d of %s: it is late or repeated", m.Number, sketch.Name(n.env, client))
+		n.env.Log("ignores write %d of %s: it is late or repeated", m.Number, narrate.Name(n.env, client))
 	}
 }
 
@@ -72,7 +73,7 @@ func (n *Node) noteQuorum(op *operation) {
 	if !n.heard {
 		return
 	}
-	nodes := sketch.And(sketch.NamesOf(n.env, op.answered.Members()))
+	nodes := sketch.And(narrate.NamesOf(n.env, op.answered.Members()))
 	if _, write := op.request.(*Store); write {
 		n.env.Log("acknowledges %s = %s, stored on %s", op.key, op.object.brief(), nodes)
 		return

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // sketch shows the versions of the key that the node has stored last, and its hints.
@@ -38,5 +39,5 @@ func (n *Node) sketch(s *sketch.Sketch) {
 	s.List("versions", values)
 	s.List("written at", coordinators)
 	s.Field("has seen", "%s", prose.Count(writes, "write"))
-	s.List("hints for", sketch.NamesOf(n.env, homes))
+	s.List("hints for", narrate.NamesOf(n.env, homes))
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.
@@ -35,7 +36,7 @@ func (n *Replica) noteAcknowledged(index uint64) {
 	var holders []string
 	for _, p := range n.peers {
 		if p.match >= index && slices.Contains(n.view.Backups, p.id) {
-			holders = append(holders, sketch.Name(n.env, p.id))
+			holders = append(holders, narrate.Name(n.env, p.id))
 		}
 	}
 	if len(holders) == 0 {

@@ -4,8 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/friend"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/sim"
 )
@@ -61,9 +60,9 @@ func New(options Options) *Replica {
 // Start implements [sim.Node]. The replica continues in the view that it was
 // in, also as primary: a primary sends only durable entries.
 func (n *Replica) Start(env sim.Env) {
-	sketch.Attach(env, n.sketch)
+	narrate.Attach(env, n.sketch)
 	n.env, n.id = env, env.ID()
-	n.heard = !friend.DiscardsLog(env)
+	n.heard = !narrate.DiscardsLog(env)
 	n.waiting = make(map[uint64]waiting)
 	for _, id := range n.options.Replicas {
 		if id != n.id {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -27,11 +28,11 @@ func (s *ViewService) sketch(k *sketch.Sketch) {
 	} else {
 		k.Field("acknowledged", "not yet")
 	}
-	k.List("silent", sketch.NamesOf(s.env, slices.DeleteFunc(slices.Clone(s.options.Replicas), s.alive)))
+	k.List("silent", narrate.NamesOf(s.env, slices.DeleteFunc(slices.Clone(s.options.Replicas), s.alive)))
 }
 
 func (v View) sketch(s *sketch.Sketch, env sim.Env) {
 	s.Field("view", "%d", v.Number)
-	s.Short("primary", "%s", sketch.Name(env, v.Primary))
-	s.List("backups", sketch.NamesOf(env, v.Backups))
+	s.Short("primary", "%s", narrate.Name(env, v.Primary))
+	s.List("backups", narrate.NamesOf(env, v.Backups))
 }

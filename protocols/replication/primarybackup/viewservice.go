@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -41,7 +41,7 @@ func NewViewService(options Options) *ViewService {
 
 // Start implements [sim.Node].
 func (s *ViewService) Start(env sim.Env) {
-	sketch.Attach(env, s.sketch)
+	narrate.Attach(env, s.sketch)
 	s.env = env
 	if err := s.recover(); err != nil {
 		env.Halt(err)

@@ -3,8 +3,8 @@ package quorum
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
 
@@ -33,7 +33,7 @@ func (r *Replica) describeTimestamp(t Timestamp) string {
 	if t.Writer == (Writer{}) {
 		return fmt.Sprint(t.Number)
 	}
-	return fmt.Sprintf("%d of %s", t.Number, sketch.Name(r.env, t.Writer.Client))
+	return fmt.Sprintf("%d of %s", t.Number, narrate.Name(r.env, t.Writer.Client))
 }
 
 // noteFound says what a query has found, and on which of the replicas that have answered.
@@ -44,9 +44,9 @@ func (r *Replica) noteFound(p *phase) {
 	var holders, others []string
 	for _, a := range p.answers {
 		if a.timestamp == p.latest.Timestamp {
-			holders = append(holders, sketch.Name(r.env, a.by))
+			holders = append(holders, narrate.Name(r.env, a.by))
 		} else {
-			others = append(others, sketch.Name(r.env, a.by))
+			others = append(others, narrate.Name(r.env, a.by))
 		}
 	}
 	found := fmt.Sprintf("finds %s = %s on %s", p.key, p.latest.brief(), sketch.And(holders))
@@ -64,7 +64,7 @@ func (r *Replica) noteFound(p *phase) {
 
 func (r *Replica) noteRepair(p *phase, outdated sim.NodeID) {
 	if r.heard {
-		r.env.Log("repairs %s with %s = %s", sketch.Name(r.env, outdated), p.key, p.latest.brief())
+		r.env.Log("repairs %s with %s = %s", narrate.Name(r.env, outdated), p.key, p.latest.brief())
 	}
 }
 
@@ -79,7 +79,7 @@ func (r *Replica) notePropagated(p *phase) {
 // has it.
 func (c *Client) noteRead(found *Found, writeBack bool) {
 	switch {
-	case friend.DiscardsLog(c.process):
+	case narrate.DiscardsLog(c.process):
 	case writeBack:
 		c.process.Log("writes %q back to a quorum before it returns it", found.Version.Value)
 	case !found.Held:

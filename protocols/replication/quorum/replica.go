@@ -4,9 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/friend"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 )
@@ -84,9 +83,9 @@ func New(options Options) *Replica {
 
 // Start implements [sim.Node].
 func (r *Replica) Start(env sim.Env) {
-	sketch.Attach(env, r.sketch)
+	narrate.Attach(env, r.sketch)
 	r.env = env
-	r.heard = !friend.DiscardsLog(env)
+	r.heard = !narrate.DiscardsLog(env)
 	var err error
 	if r.data, err = openStore(env.Disk()); err != nil {
 		env.Halt(err)

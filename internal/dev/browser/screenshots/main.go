@@ -23,13 +23,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"seedbed.example/internal/base/friend"
+	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/browser"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/scenarios/builtin"
 )
 
 func main() {
@@ -112,7 +111,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	scenario, err := builtin.Find(repro.Scenario)
+	scenario, err := bundled.Find(repro.Scenario)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +119,7 @@ func pageOf(ctx context.Context, file string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = triage.Page(scenario, friend.Of(replay.Result).Listed()).Write(ctx, &out)
+	err = triage.Page(scenario, replay.Result.Listed()).Write(ctx, &out)
 	return out.Bytes(), err
 }
 

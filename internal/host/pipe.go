@@ -1,0 +1,19 @@
+package host
+
+// A Piped is a server that runs the binary of a main package, and has its messages on its standard input and output.
+// Unlike other programs, it needs no changed Go runtime in the process of the simulation.
+type Piped struct {
+	Package, Executable, Dir string // see sim.Command
+	Args                     []string
+	Race                     bool // build it with the race detector
+	// After is when it starts, in nanoseconds of virtual time. Messages that arrive earlier are lost.
+	After int64
+
+	// Input returns the line for a message that has arrived, with its end.
+	Input func(message any) string
+	// Output is called for each line of the standard output, which is valid only during the call. It returns the
+	// message to send, or nil.
+	Output func(line []byte) (to int, message any)
+	// Traced reports whether a line of the standard error belongs in the trace.
+	Traced func(line []byte) bool
+}

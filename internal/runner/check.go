@@ -1,0 +1,137 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/checkers/workload"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/host"
+	"seedbed.example/models"
+	"seedbed.example/sim"
+	"seedbed.example/sim/history"
+)
+
+// The steps of work that the check of one history may take, and those that each operation adds.
+const checkSteps, stepsPerOperation = 30_000_000, 500
+
+// Linearizable is scenarios.Linearizable, which has its documentation.
+func Linearizable[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
+	m, own := any(model).(models.Model)
+	if !own {
+		m = builtInModel(any(model).(string))
+	}
+	results := checkResultsOf((*engine.World)(w))
+	results.model = m
+	results.CheckEarly(func(h *history.History) bool {
+		// Operations under way have no output yet. A user's model need not support that unless its clients give up.
+		if own && m.General() && !slices.ContainsFunc(h.Operations(), wasGivenUp) {
+			return false
+		}
+		steps := stepsPerOperation * int64(h.Len()) // a look that does not decide at once is not worth more
+		return checkers.LinearizableInSteps(w.Context(), h, m, steps).Verdict == checkers.Violated
+	})
+	found := results.add()
+	return func() (checkers.Verdict, []checkers.Violation) {
+		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
+		result := checkers.LinearizableInSteps(w.Context(), w.History(), m, steps)
+		*found = result.Violations()
+		return result.Verdict, *found
+	}
+}
+
+func wasGivenUp(op history.Operation) bool { return op.Outcome == history.Unknown && op.Returned != 0 }
+
+// Satisfies is scenarios.Satisfies, which has its documentation.
+func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []checkers.Violation) {
+	results := checkResultsOf((*engine.World)(w))
+	switch p.(type) {
+	case workload.Kafka, workload.UniqueIDs: // the others go by final reads
+		results.CheckEarly(func(h *history.History) bool {
+			result, err := workload.Check(w.Context(), h, p)
+			return err == nil && slices.ContainsFunc(result.Violations, isFinal)
+		})
+	}
+	found := results.add()
+	return func() (checkers.Verdict, []checkers.Violation) {
+		result, err := workload.Check(w.Context(), w.History(), p)
+		if err != nil {
+			panic(err.Error())
+		}
+		results.Undecided(result.Reason)
+		*found = result.Violations
+		return result.Verdict, result.Violations
+	}
+}
+
+// isFinal reports whether no later operation can mend a violation of a log or of unique IDs. A record that seems lost
+// may still be polled.
+func isFinal(v checkers.Violation) bool { return v.Kind != "lost write" }
+
+func builtInModel(id string) models.Model {
+	m, ok := models.Find(id)
+	if !ok {
+		known := ids(models.All(), func(m models.Model) string { return m.ID })
+		panic(fmt.Sprintf("there is no model %q: want one of %s", id, strings.Join(known, ", ")))
+	}
+	return m
+}
+
+// checkResults are what the checks of this package have learned about a world. It is the driver of a world that a test
+// runs by itself, and a part of the driver of any other.
+type checkResults struct {
+	model     models.Model
+	undecided string
+	found     []*[]checkers.Violation // by each check, in its last call
+	errors    []clientError           // the first ones of the clients
+
+	early  []func(*history.History) bool // see CheckEarly
+	doomed bool                          // one of them has returned true
+}
+
+// Undecided implements [surroundings.Driver].
+func (c *checkResults) Undecided(why string) { c.undecided = why }
+
+func checkResultsOf(w *engine.World) *checkResults {
+	around := host.Of(w).Surroundings()
+	switch driver := around.Driver.(type) {
+	case *run:
+		return &driver.checkResults
+	case *drivenRun:
+		return &driver.checkResults
+	case *checkResults:
+		return driver
+	}
+	results := new(checkResults)
+	around.Driver = results
+	host.Of(w).SetSurroundings(around)
+	return results
+}
+
+// add returns the place for the violations of a new check.
+func (c *checkResults) add() *[]checkers.Violation {
+	found := new([]checkers.Violation)
+	c.found = append(c.found, found)
+	return found
+}
+
+// violations returns those of the first check that has any.
+func (c *checkResults) violations() []checkers.Violation {
+	for _, found := range c.found {
+		if len(*found) > 0 {
+			return *found
+		}
+	}
+	return nil
+}
+
+// noteDropped is for a run that holds. A test may have its reasons to accept a violation, so that changes no verdict.
+func (c *checkResults) noteDropped(e *evidence.Evidence) {
+	found := c.violations()
+	if len(found) > 0 {
+		e.Omit(found[0].Checker + ", because the test has dropped a violation that this check returned")
+	}
+}

@@ -1,0 +1,36 @@
+package runner
+
+import (
+	"slices"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
+)
+
+// aboutCode are the checkers whose violations are bugs whatever the disks have lost.
+var aboutCode = []string{"panic", "recovered panic", "event limit", "aliasing"}
+
+// excuse returns why a violation may not be a bug: disks have ignored syncs, or the plan has damaged the
+// disks of more servers than the system can lose. Otherwise there is no reason. Profiles draw no such plans.
+func (r *run) excuse(found checkers.Violation) reason.Reason {
+	damaged, servers := r.injector.DamagedDisks(), len(r.servers)
+	spare := servers - r.setup.core(servers)
+	switch {
+	case slices.Contains(aboutCode, found.Checker):
+		return reason.Reason{}
+	case r.injector.IgnoredSyncs():
+		return reason.Newf(reason.Unsurvivable,
+			"%s was violated, but disks have ignored syncs, and no system is durable then", found.Checker)
+	case len(damaged) == 0 || len(damaged) <= spare && r.initialGroups == nil:
+		return reason.Reason{}
+	case r.initialGroups != nil:
+		if r.haveQuorums(r.initialGroups, except(r.servers, damaged...)) {
+			return reason.Reason{}
+		}
+		return reason.Newf(reason.Unsurvivable,
+			"%s was violated, but the plan damages synced data on more servers of a group than that can lose", found.Checker)
+	}
+	return reason.Newf(reason.Unsurvivable,
+		"%s was violated, but the plan damages synced data on %d of %d servers, and the system can lose that of %d",
+		found.Checker, len(damaged), servers, spare)
+}

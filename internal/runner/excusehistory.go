@@ -1,0 +1,88 @@
+package runner
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"seedbed.example/checkers"
+	"seedbed.example/sim/history"
+)
+
+// This file recognizes the symptom of excuse.go in what the checks of a history have found.
+
+// excusesAll reports whether the run passes over all violations that [Setup.Check] has returned.
+func (r *run) excusesAll(found []checkers.Violation) bool {
+	// A rest has no part in this, since the clients have finished before it.
+	if !r.hasUnaskedOutage() {
+		return false
+	}
+	operations := r.world.History().Operations()
+	for _, v := range found {
+		// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
+		if v.Counterexample == nil || v.Counterexample.Unexplained.Return <= r.overtime.began || !showsAbsence(&v, operations) {
+			return false
+		}
+	}
+	return r.excuseAbsence()
+}
+
+// showsAbsence reports whether an answer is wrong only in that it lacks something.
+func showsAbsence(v *checkers.Violation, all []history.Operation) bool {
+	if slices.Contains([]string{"lost", "lost write", "too low"}, v.Kind) && v.Checker != "linearizability" {
+		return true
+	}
+	in, out, ok := inputAndOutput(&v.Counterexample.Unexplained)
+	switch {
+	case !ok:
+		return false
+	case in.F == history.CAS: // it has not found the value that it expects, or has found none
+		return out.Applied == (in.Old == "")
+	case in.F == history.Propose: // nothing has been decided before
+		return out.Value == in.Value
+	case !out.Found:
+		return in.F == history.Read || in.F == history.Dequeue
+	case strings.HasPrefix(out.Value, "+"): // a list may have begun anew, but has no element twice
+		elements := elementsOf(out.Value)
+		written := writtenElements(all, in.Key)
+		isUnwritten := func(e string) bool { return !slices.Contains(written, e) }
+		distinct := slices.Compact(slices.Sorted(slices.Values(elements)))
+		return len(distinct) == len(elements) && !slices.ContainsFunc(elements, isUnwritten)
+	}
+	sum, err := strconv.ParseInt(out.Value, 10, 64)
+	return err == nil && sum >= 0 && sum < addedBefore(&v.Counterexample.Unexplained, in.Key, all)
+}
+
+// addedBefore returns the sum that a counter has had at least when an operation was called.
+func addedBefore(op *history.Operation, key string, all []history.Operation) (sum int64) {
+	for i := range all {
+		in, _ := all[i].Input.(history.Input)
+		if in.F == history.Add && in.Key == key && all[i].Outcome == history.OK && all[i].Returned < op.Invoked {
+			sum += in.Amount
+		}
+	}
+	return sum
+}
+
+// inputAndOutput reports false for an operation of the user's own types.
+func inputAndOutput(op *history.Operation) (in history.Input, out history.Output, ok bool) {
+	in, hasInput := op.Input.(history.Input)
+	out, hasOutput := op.Output.(history.Output)
+	return in, out, hasInput && hasOutput
+}
+
+// elementsOf splits a value into what single operations of a [Workload] have written. An append begins with a plus.
+func elementsOf(value string) []string {
+	return strings.FieldsFunc(value, func(c rune) bool { return c == '+' })
+}
+
+// writtenElements returns all that operations have tried to write under a key.
+func writtenElements(all []history.Operation, key string) (written []string) {
+	for i := range all {
+		in, _ := all[i].Input.(history.Input)
+		if in.Key == key {
+			written = append(written, elementsOf(in.Value)...)
+		}
+	}
+	return written
+}

@@ -1,0 +1,73 @@
+package runner
+
+import (
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/engine"
+	"seedbed.example/internal/guest/machine"
+	"seedbed.example/models"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/faults"
+	"time"
+)
+
+// A Result is the outcome of one run.
+type Result struct {
+	Scenario   string
+	Config     Config
+	Values     Values // every parameter
+	Plan       faults.Plan
+	Verdict    checkers.Verdict
+	Reason     string // why the verdict is unknown
+	Violations []checkers.Violation
+	Hash       sim.Hash
+	Counts     sim.Counts
+	Servers    int // number of servers
+	Operations int // in the history
+	Answered   int // operations whose outcome is known
+	Simulated  time.Duration
+	Injected   map[string]int // how often each kind of fault occurred; 0 for kinds that the profile might have drawn
+	Late       int            // faults that began when all clients had finished
+	World      *engine.World  // after the run: its trace, history and nodes
+	Model      models.Model   // that the history is checked against; the zero value if there is none
+
+	// Places has the plans that aim faults at each code location that the run passed, if [Config.Sweep] is set: see
+	// [faults.Profile.Sweep].
+	Places [][]faults.Plan
+
+	driven     bool // see [Result.Driven]
+	injector   *faults.Injector
+	overridden *choicelog.Overridden // nil without overrides
+	reasonKind reason.Kind           // of Reason
+	evidence   evidence.Evidence
+	span       time.Duration // of the fault phase
+	overtime   overtime
+	rest       rest
+	skipped    time.Duration // see [Result.Skipped]
+	ofService  bool          // see [Result.IsService]
+	ownSizes   sizes         // see [Result.OwnSizes]
+	repeats    bool          // the run repeats one that has failed
+
+	// These are for the series that the run belongs to.
+	run       *run    // nil if a test has driven the world
+	attempt   attempt // that has made the run
+	hurried   bool    // see [surroundings.Purpose.MayHurry]
+	isolation machine.Isolation
+
+	listed, planned *Result // see [Result.Pair]
+	unlisted        string  // see [Result.Unlisted]
+}
+
+// NotInjected returns the entries of the plan that did not occur.
+func (r *Result) NotInjected() faults.Plan { return r.injector.NotInjected() }
+
+// UnusedOverrides returns the overrides of choices that the run never made.
+func (r *Result) UnusedOverrides() []choice.Override {
+	if r.overridden != nil {
+		return r.overridden.Unused()
+	}
+	return nil
+}

@@ -1,0 +1,18 @@
+package builtin
+
+import (
+	"seedbed.example/internal/bundled"
+	"seedbed.example/scenarios"
+)
+
+// All returns the bundled scenarios.
+func All() []*scenarios.Scenario {
+	var all []*scenarios.Scenario
+	for _, s := range bundled.All() {
+		all = append(all, scenarios.Of(s))
+	}
+	return all
+}
+
+// Raft returns the scenario of Raft.
+func Raft() *scenarios.Scenario { return scenarios.Of(bundled.Raft()) }
