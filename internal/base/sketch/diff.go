@@ -13,9 +13,6 @@ type Change struct {
 	Path     string // of the part, as in Go: "votes[b].term"
 	Old, New *Value // nil if the part is new, or was removed
 
-	// Target is another path to the object to which the part now points, or "". Only summaries have it.
-	Target string
-
 	// Again says that the part is an object whose changes are at another path. Summaries have no such change.
 	Again bool
 }
@@ -37,16 +34,13 @@ type differ struct {
 	wholes, wholeStructs bool
 	field                string
 	seen                 map[uint32]bool // the objects whose changes are known
-
-	before, after *Value
-	homes         map[uint32]string // see homeOf
 }
 
 func (d *differ) fields(before, after *Value) (changes []Change) {
 	if before == after {
 		return nil
 	}
-	d.seen, d.before, d.after = make(map[uint32]bool), before, after
+	d.seen = make(map[uint32]bool)
 	pairs(before, after, (*Value).Field, func(name string, a, b *Value) {
 		d.field = name
 		changes = append(changes, d.values(name, a, b)...)
@@ -74,9 +68,6 @@ func (d *differ) values(path string, a, b *Value) (parts []Change) {
 	switch {
 	case Equal(a, b):
 		return nil
-	case d.wholes && d.isRedirected(path, a, b):
-		whole[0].Target = d.homeOf(b)
-		return whole
 	case a == nil || b == nil:
 		return whole
 	case d.isKnown(a, b):
@@ -103,9 +94,6 @@ func (d *differ) values(path string, a, b *Value) (parts []Change) {
 		pairs(a, b, (*Value).entry, func(key string, a, b *Value) { parts = append(parts, d.values(path+"["+key+"]", a, b)...) })
 	case a.length() != b.length():
 		return whole
-	}
-	if slices.ContainsFunc(parts, func(c Change) bool { return c.Target != "" }) {
-		return parts
 	}
 	if d.wholes && a.kind == structKind && a.zero != b.zero && len(parts) > 3 { // a slot is filled or cleared
 		return whole

@@ -65,10 +65,6 @@ func (n *nodeRun) changeTexts(all []sketch.Change) (changes []Change) {
 	for len(all) > 0 {
 		group := prefixWhere(all, func(c sketch.Change) bool { return c.Collection() == all[0].Collection() })
 		for _, c := range group[:min(len(group), maxParts)] {
-			if c.Target != "" {
-				changes = append(changes, Change{Path: n.printer.Path(c.Path), New: "&" + n.printer.Path(c.Target)})
-				continue
-			}
 			before, after := n.printer.Change(c)
 			changes = append(changes, Change{n.printer.Path(c.Path), before, after})
 		}
