@@ -16,15 +16,12 @@ type census struct {
 	classes   map[*Value]*class
 	byContent map[content]*class
 	varieties map[varietyKey]*variety
-	families  map[*typeInfo][]*variety
-	neighbors map[[2]*class]*class // see succession
-	sharing   map[member]int       // how many different large collections have an element
-	json      map[string]*Value    // nil for a string that is no JSON
-	long      []string             // the different strings and words that may be abridged
-	bytes     []string             // the different long ones that are no text
-	times     map[string]int       // how many different ones have each text
-	maps      []*Value             // the different large ones
-	paths     map[string]bool      // without their indexes
+	kinds     map[*typeInfo]int // how many varieties each type has
+	sharing   map[member]int    // how many different large collections have an element
+	json      map[string]*Value // nil for a string that is no JSON
+	long      []string          // the different strings and words that may be abridged
+	times     map[string]int    // how many different ones have each text
+	paths     map[string]bool   // without their indexes
 	checksums map[stringID]uint32
 }
 
@@ -61,7 +58,6 @@ type variety struct {
 	typ     *typeInfo
 	classes []*class
 	fields  map[string]*usage
-	any     *class // stands for all of them among the classes that were shown
 }
 
 type varietyKey struct {
@@ -79,8 +75,8 @@ type usage struct {
 func newCensus() *census {
 	return &census{
 		classes: make(map[*Value]*class), byContent: make(map[content]*class), varieties: make(map[varietyKey]*variety),
-		families: make(map[*typeInfo][]*variety), sharing: make(map[member]int), json: make(map[string]*Value),
-		neighbors: make(map[[2]*class]*class), paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
+		kinds: make(map[*typeInfo]int), sharing: make(map[member]int), json: make(map[string]*Value),
+		paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
 	}
 }
 
@@ -139,12 +135,8 @@ func (cs *census) count(v *Value, c *class) {
 	switch {
 	case v.kind == timeKind:
 		cs.times[v.text]++
-	case v.binary && v.raw != "":
-		cs.bytes = append(cs.bytes, v.raw)
 	case v.isScalar():
 		cs.noteLong(v.text)
-	case v.kind == mapKind && len(v.items) > manyElements:
-		cs.maps = append(cs.maps, v)
 	case v.kind == structKind:
 		c.variety.add(v, c)
 	}
@@ -173,9 +165,9 @@ func (cs *census) varietyOf(v *Value) *variety {
 	}
 	found := cs.varieties[key]
 	if found == nil {
-		found = &variety{census: cs, typ: v.typ, fields: make(map[string]*usage), any: new(class)}
+		found = &variety{census: cs, typ: v.typ, fields: make(map[string]*usage)}
 		cs.varieties[key] = found
-		cs.families[v.typ] = append(cs.families[v.typ], found)
+		cs.kinds[v.typ]++
 	}
 	return found
 }
@@ -193,51 +185,28 @@ func (vy *variety) add(v *Value, c *class) {
 	}
 }
 
-func (vy *variety) varies(field string) bool { return vy.fields[field].varies }
-
 // isLongConstant reports whether all structs of the variety have the same long value in a field.
 func (vy *variety) isLongConstant(field Item) bool {
 	const fewestStructs, shortest = 3, 14
 	isLong := field.Value.size >= shortestID || !field.Value.isScalar() && len(field.Name)+field.Value.size >= shortest
-	return len(vy.classes) >= fewestStructs && !vy.varies(field.Name) && isLong && !field.Value.zero && !envelope.IsTag(field.Name)
+	return len(vy.classes) >= fewestStructs && !vy.fields[field.Name].varies && isLong && !field.Value.zero && !envelope.IsTag(field.Name)
 }
 
-// needlessZeros returns a function that reports whether a field of a struct can be left out, because it is zero.
-//
-// A zero is news if other structs of the variety have something there: it may be a refusal, or an empty vote. So is a number
-// that most kinds of the same envelope have, such as a round.
-func (vy *variety) needlessZeros(v *Value) func(field int) bool {
+// needlessZeros returns the fields of a struct that can be left out, because they are zero in all structs of the variety.
+// Any other zero is news: it may be a refusal, or an empty vote.
+func (vy *variety) needlessZeros(v *Value) (unused []int) {
 	const fewZeros = 3
-	family := vy.census.families[vy.typ]
-	var unused, zeros []int
 	for i, item := range v.items {
-		if !item.Value.zero || envelope.IsTag(item.Name) && item.Value.kind == numberKind {
-			continue
-		}
-		zeros = append(zeros, i)
-		users := 0
-		for _, relative := range family {
-			u := relative.fields[item.Name]
-			if u != nil && u.nonZero {
-				users++
-			}
-		}
-		isCommon := item.Value.kind == numberKind && users > 1 && 2*users >= len(family)
-		if !vy.fields[item.Name].nonZero && !isCommon {
+		isKind := envelope.IsTag(item.Name) && item.Value.kind == numberKind
+		if !vy.fields[item.Name].nonZero && !isKind {
 			unused = append(unused, i)
 		}
 	}
-
-	isEnvelope := vy.typ != nil && (len(family) > 1 || v.text != "" && v.text != vy.typ.title)
-	needless := unused
-	switch {
-	case len(zeros)-len(unused) > fewZeros+1: // each struct uses a few of many optional fields
-		needless = zeros
-	case isEnvelope && len(unused) > 1:
-	case len(unused) < fewZeros || v.size <= shortValue:
-		needless = nil
+	isEnvelope := vy.typ != nil && (vy.census.kinds[vy.typ] > 1 || v.text != "" && v.text != vy.typ.title)
+	if isEnvelope && len(unused) > 1 || len(unused) >= fewZeros && v.size > shortValue {
+		return unused
 	}
-	return func(field int) bool { return slices.Contains(needless, field) }
+	return nil
 }
 
 // distinguishing returns the first field of a struct that is not zero, and further ones until no other struct of its type has
@@ -271,15 +240,6 @@ func (c *class) distinguishing(v *Value) []int {
 		c.needed, rivals = append(c.needed, best), fewest
 	}
 	return c.needed
-}
-
-// succession returns a class that stands for two neighbors in a list, among the classes that were shown.
-func (cs *census) succession(list *class, second int) *class {
-	pair := [2]*class{list.parts[second-1], list.parts[second]}
-	if cs.neighbors[pair] == nil {
-		cs.neighbors[pair] = new(class)
-	}
-	return cs.neighbors[pair]
 }
 
 // checksum returns that of a string. A huge one that is sent again and again is read only once.

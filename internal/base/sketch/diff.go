@@ -95,9 +95,6 @@ func (d *differ) values(path string, a, b *Value) (parts []Change) {
 	case a.length() != b.length():
 		return whole
 	}
-	if d.wholes && a.kind == structKind && a.zero != b.zero && len(parts) > 3 { // a slot is filled or cleared
-		return whole
-	}
 	if d.wholes && (d.wholeStructs || a.kind != structKind) && len(parts) > 0 && isBetterWhole(whole[0], parts) {
 		return whole
 	}

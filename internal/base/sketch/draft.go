@@ -6,14 +6,10 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sorted"
 )
 
 // shortValue is the length up to which a value is read at a glance.
 const shortValue = 64
-
-// manyFields is from how many fields on a struct lacks all those that are constant, after its first time.
-const manyFields = 16
 
 // A draft is one attempt to print a value within a limit. It stops as soon as it is too long, and then leaves no trace.
 type draft struct {
@@ -48,7 +44,7 @@ func (d *draft) value(v *Value, depth int) {
 		d.value(decoded, depth)
 		return
 	case v.isScalar():
-		d.scalar(v, repeated)
+		d.scalar(v)
 	case len(v.items) == 0 && v.unread > 0:
 		d.write(prose.Count(v.unread, "item"))
 	case depth > 0 && v.kind == structKind && v.zero && v.size > shortValue/2 && !all(v.items, isFlat):
@@ -60,18 +56,10 @@ func (d *draft) value(v *Value, depth int) {
 	case v.kind == structKind:
 		d.parts(v, d.fieldsOf(v, c, repeated, depth == 0 && d.isMessage), depth)
 	default:
-		elements := d.elementsOf(v, repeated)
-		d.parts(v, elements, depth)
-		if d.terse && v.kind == listKind {
-			d.noteSuccessions(c, elements)
-		}
+		d.parts(v, d.elementsOf(v, repeated), depth)
 	}
-	if c == nil || shownBefore {
-		return
-	}
-	d.shown[c] = len(d.text) - start
-	if c.variety != nil && len(v.items) > manyFields {
-		d.shown[c.variety.any] = 1
+	if c != nil && !shownBefore {
+		d.shown[c] = len(d.text) - start
 	}
 }
 
@@ -93,9 +81,8 @@ func closing(v *Value) string {
 
 // An excerpt says which items of a value are printed.
 type excerpt struct {
-	indexes []int    // ascending
-	lacks   []string // keys that a map does not have, although a similar one does
-	more    bool     // a struct has other fields that are not zero
+	indexes []int // ascending
+	more    bool  // a struct has other fields that are not zero
 }
 
 // parts writes a composite value with some of its items. A collection counts those that it leaves out.
@@ -119,7 +106,7 @@ func (d *draft) parts(v *Value, e excerpt, depth int) {
 	skipTo := func(i int) {
 		if i > next && v.kind != structKind {
 			separate()
-			d.write(gap(v, next, i, e.lacks))
+			d.write(fmt.Sprintf("(%d more)", i-next))
 		}
 		next = i + 1
 	}
@@ -157,23 +144,13 @@ func (d *draft) parts(v *Value, e excerpt, depth int) {
 	d.write(closing(v))
 }
 
-// gap counts the elements between two indexes, which are left out.
-func gap(v *Value, from, to int, lacks []string) string {
-	switch {
-	case lacks != nil:
-		return fmt.Sprintf("(%d more, but not %s)", to-from, strings.Join(lacks, ", "))
-	case v.kind == listKind && from >= 0 && all(v.items[from:to], func(item Item) bool { return item.Value.zero }):
-		return fmt.Sprintf("(%d zero)", to-from)
-	}
-	return fmt.Sprintf("(%d more)", to-from)
-}
-
 // fieldsOf chooses the fields of a struct. Of one that is repeated, they are those that tell it from all others.
 func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerpt) {
 	if c == nil {
 		return whole(v)
 	}
-	e.indexes = slices.DeleteFunc(whole(v).indexes, c.variety.needlessZeros(v))
+	zeros := c.variety.needlessZeros(v)
+	e.indexes = slices.DeleteFunc(whole(v).indexes, func(i int) bool { return slices.Contains(zeros, i) })
 	if d.terse && v.size > shortValue && !isMessage {
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return v.items[i].Value.isAbsent() })
 	}
@@ -182,8 +159,6 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 	switch {
 	case repeated && !isMessage && !isNearlyAll(c.distinguishing(v), v):
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return !slices.Contains(c.needed, i) })
-	case len(v.items) > manyFields && d.hasShown(c.variety.any):
-		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return i > 0 && !c.variety.varies(v.items[i].Name) })
 	case v.size > d.repeatLength():
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool {
 			return c.variety.isLongConstant(v.items[i]) && d.hasShown(c.parts[i])
@@ -193,10 +168,7 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 	d.used.Repeats = d.used.Repeats || e.more
 
 	if d.fields > 0 && len(e.indexes) > d.fields {
-		varying := func(i int) bool { return c.variety.varies(v.items[i].Name) }
-		sorted.StableFunc(e.indexes, func(a, b int) int { return compareBools(varying(b), varying(a)) })
 		e.indexes, e.more = e.indexes[:d.fields], true
-		slices.Sort(e.indexes)
 	}
 	return e
 }
@@ -213,15 +185,4 @@ func whole(v *Value) excerpt {
 		indexes[i] = i
 	}
 	return excerpt{indexes: indexes}
-}
-
-// compareBools puts false before true.
-func compareBools(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return 1
-	}
-	return -1
 }

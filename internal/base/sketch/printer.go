@@ -2,6 +2,9 @@ package sketch
 
 import (
 	"maps"
+	"strings"
+
+	"seedbed.example/internal/base/redact"
 )
 
 // A Printer writes the values of one report. It shortens long ones by their structure: it leaves out fields that are empty or
@@ -38,9 +41,6 @@ func (p *Printer) Begin(terse bool) {
 func (p *Printer) InFull(write func()) {
 	earlier := p.shown
 	p.shown = make(map[*class]int)
-	for _, vy := range p.census.varieties { //seedbed:allow any order gives the same map
-		p.shown[vy.any] = earlier[vy.any] // the constants of a wide struct would bury the rest
-	}
 	write()
 	maps.Copy(p.shown, earlier)
 }
@@ -123,12 +123,6 @@ var limits = []limit{
 	{elements: 1, fields: 12, depth: 1, slack: 1 << 10},
 }
 
-// formerLimits are those for a value that is gone.
-var formerLimits = []limit{
-	{}, {elements: 3}, {elements: 2}, {elements: 2, depth: 2}, {elements: 1, depth: 2}, {elements: 1, depth: 1, slack: 1},
-	{elements: 1, fields: 3, depth: 1, slack: 1 << 10},
-}
-
 // A role says where a value stands in a report.
 type role uint8
 
@@ -153,12 +147,8 @@ func (p *Printer) print(v *Value, room int, role role) string {
 		alone.census.classOf(v)
 		p = alone
 	}
-	tried := limits
-	if role == asFormer {
-		tried = formerLimits
-	}
 	var d *draft
-	for _, l := range tried {
+	for _, l := range limits {
 		d = &draft{Printer: p, limit: l, room: room, isMessage: role == asMessage, used: p.used}
 		if p.census != nil {
 			d.shown = make(map[*class]int)
@@ -173,4 +163,25 @@ func (p *Printer) print(v *Value, room int, role role) string {
 		maps.Copy(p.shown, d.shown)
 	}
 	return string(d.text)
+}
+
+// firstDifference returns the length of the common beginning of two texts.
+func firstDifference(a, b string) (at int) {
+	for at < min(len(a), len(b)) && a[at] == b[at] {
+		at++
+	}
+	return at
+}
+
+// around returns so many bytes before and after a place in a text. Secrets are known by the names before them, so it redacts
+// a much wider part. If that has one, the place is found again as well as it can be.
+func around(text string, at, before, after int) string {
+	from := max(0, at-hugeText)
+	wide := text[from:min(len(text), at+after)]
+	redacted := redact.Text(wide)
+	at -= from
+	if redacted != wide {
+		at = min(len(redacted), len(redact.Text(wide[:at])))
+	}
+	return strings.ToValidUTF8(redacted[max(0, at-before):], "")
 }

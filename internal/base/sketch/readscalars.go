@@ -57,7 +57,7 @@ func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
 		binary.text = fmt.Sprintf("%#x", data)
 		binary.zero = len(data) >= bytesPerValue && strings.Trim(text, "\x00") == ""
 	default:
-		binary.text, binary.raw = summaryOf(data), text
+		binary.text = summaryOf(data)
 	}
 	return reuse(binary, old)
 }

@@ -1,7 +1,6 @@
 package sketch
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -15,32 +14,23 @@ import (
 
 const (
 	longNumber = 16      // digits
+	longText   = 200     // bytes, from which a key is not printed whole
 	shortestID = 28      // characters, which a UUID exceeds
 	hugeText   = 4 << 10 // bytes, of which no more are ever formatted
 )
 
-// scalar writes a value without parts. An ID, and a long text that is repeated, keep as much as tells them from all others.
-func (d *draft) scalar(v *Value, repeated bool) {
-	text, contrasted := v.text, ""
-	if len(text) > longText && v.kind == stringKind {
-		contrasted = d.census.contrasted(text)
-	}
+// scalar writes a value without parts. An ID keeps as much as tells it from all others.
+func (d *draft) scalar(v *Value) {
+	text := v.text
 	switch {
-	case contrasted != "":
-		text = contrasted
 	case len(text) > hugeText:
 		text = prose.WithoutEnd(text, d.census.checksum(text))
-	case v.binary && v.raw != "":
-		text = d.census.contrastedBytes(v)
 	case v.kind == timeKind && d.census != nil && d.census.times[text] > 1:
 		text = v.raw
-	case v.zero && len(text) >= shortestID: // a hash that stands for nothing
-		text = "zero"
 	case v.kind == numberKind && d.terse:
 		text = d.census.number(v)
-	case isID(text) || repeated && v.kind == stringKind:
+	case isID(text):
 		text = d.census.abridged(text)
-		d.used.Repeats = d.used.Repeats || text != v.text && !isID(v.text)
 	}
 	if v.kind == stringKind {
 		d.write(quote(text, d.room))
@@ -57,7 +47,7 @@ func (p *Printer) key(name string) string {
 	if len(name) <= longText {
 		return name
 	}
-	return cmp.Or(p.census.contrasted(name), prose.WithoutEnd(name, prose.Checksum(name)))
+	return prose.WithoutEnd(name, prose.Checksum(name))
 }
 
 // quote returns a string literal that is not much longer than room.
@@ -117,15 +107,12 @@ func (cs *census) number(v *Value) string {
 	return cs.unique(v.text, 6)
 }
 
-// abridged returns the beginning of a text, and its end too if another text of the report begins in the same way.
+// abridged returns the beginning of an ID, and its end too if another text of the report begins in the same way.
 func (cs *census) abridged(text string) string {
 	if cs == nil || cs.alone || redact.Text(text) != text { // a cut might separate a secret from its name
 		return text
 	}
-	shortest := 32
-	if isID(text) {
-		shortest = 8
-	}
+	shortest := 8
 	if strings.HasPrefix(text, "0x") {
 		shortest += len("0x")
 	}

@@ -17,12 +17,6 @@ func Unwrap(message *Value, kind string) *Value {
 	if !found {
 		return nil
 	}
-	// The other cases of a union are nil.
-	if message.Field(kind) != nil {
-		items = slices.DeleteFunc(slices.Clone(items), func(item Item) bool {
-			return item.Value.text == "nil" && message.Field(item.Name) == item.Value
-		})
-	}
 	return reuse(Value{kind: structKind, text: kind, typ: message.typ, items: items}, nil)
 }
 
@@ -43,14 +37,7 @@ func unwrap(v *Value, kind string, depth int) (items []Item, found bool) {
 		default:
 			continue
 		}
-		// Some envelopes name their kind twice, once for the transport and once in the library's own message.
-		rest := *v
-		rest.items = slices.Concat(v.items[:i], inside, v.items[i+1:])
-		again, found := unwrap(&rest, kind, depth+1)
-		if found {
-			return again, true
-		}
-		return rest.items, true
+		return slices.Concat(v.items[:i], inside, v.items[i+1:]), true
 	}
 	for i, item := range v.items {
 		inside, found := unwrap(item.Value, kind, depth+1)
