@@ -97,7 +97,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	run := selection.Nodes{
 		Steps: n.untilViolation(), ListEnd: n.listEnd, Free: n.account.Freedoms, Cited: n.citedSteps(), Stall: n.stall(),
 		Landmark: n.isLandmark, OnlyLandmarks: overloaded || r.violation == nil,
-		Whole: r.result.Driven() && !overloaded, Wordy: wordy, Partial: n.recording.Partial,
+		Whole: r.result.Driven() && !overloaded, Wordy: wordy,
 	}
 	story := run.Choose()
 	// A crash within a handler is recorded with it, before the steps that others make in the meantime.
@@ -211,10 +211,6 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 			}
 			whole.Nested = append(whole.Nested, l)
 			continue
-		}
-		if s == story.Round {
-			text := fmt.Sprintf("(one round of what then repeats until %v)", moment(n.to))
-			lines = append(lines, Line{At: s.At, Text: text})
 		}
 		if story.Gaps[s] > 0 {
 			lines = append(lines, Line{At: s.At, Text: "(" + prose.Count(story.Gaps[s], "step") + " cut)"})

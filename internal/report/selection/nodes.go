@@ -35,9 +35,6 @@ type Nodes struct {
 	// so that nothing has shown which of them don't matter.
 	Whole bool
 
-	// Partial says that some states were too large to be read whole.
-	Partial bool
-
 	// Wordy says that the steps have proved to be very long, so that fewer of them make a story too long.
 	Wordy bool
 }
@@ -50,8 +47,7 @@ type Stall struct{ From, To time.Duration }
 type Story struct {
 	Steps    []*steps.Step
 	Folds    map[*steps.Step]Fold // by the step that stands for the others
-	Routines []Routine            // of a run that has stalled, unless it has a round
-	Round    *steps.Step          // from which on the steps are one round of what repeats until the end; or nil
+	Routines []Routine            // of a run that has stalled
 	Gaps     map[*steps.Step]int  // how many steps were cut just before one
 
 	Idle, Repeated, Cut int
@@ -59,7 +55,7 @@ type Story struct {
 
 // Choose applies these rules:
 //
-//   - Repetitions are folded: see [Nodes.periodic], [Nodes.forced], [Nodes.round] and [Nodes.routines].
+//   - Repetitions are folded: see [Nodes.periodic], [Nodes.forced] and [Nodes.routines].
 //   - Any other step that has an effect is printed, and so is the sender of each message that a printed step receives.
 //   - A step that only receives, sends or may have changed something unseen is printed if it is in the list, or if the
 //     story stays short. To ignore a message can be the bug.
@@ -72,17 +68,14 @@ func (n Nodes) Choose() *Story {
 	n.Cited = slices.Concat(n.Cited, n.startsBeforeDamage())
 	shapes := shapesOf(n.Steps)
 	repeated := make(stepSet)
-	round := n.round(shapes)
-	earlier := n // the steps before that round
-	earlier.Steps = n.Steps[:len(n.Steps)-len(round.steps)]
-	series := slices.Concat(earlier.periodic(shapes, repeated), n.forced(shapes, repeated), round.fold(repeated))
-	if n.Stall != nil && round.steps == nil {
+	series := slices.Concat(n.periodic(shapes, repeated), n.forced(shapes, repeated))
+	if n.Stall != nil {
 		story.Routines = n.routines(shapes, repeated)
 	}
 	shown := n.withSenders(func(s *steps.Step) bool { return !repeated[s] && (hasEffect(s) || mayMatter(s)) })
 	if len(shown) > shortStory {
 		shown = n.withSenders(func(s *steps.Step) bool {
-			return !repeated[s] && (hasEffect(s) || mayMatter(s) && (n.isListed(s) || round.has(s)))
+			return !repeated[s] && (hasEffect(s) || mayMatter(s) && n.isListed(s))
 		})
 	}
 	for _, s := range n.Steps {
@@ -98,10 +91,6 @@ func (n Nodes) Choose() *Story {
 	}
 	for _, alike := range series {
 		story.addFolds(alike, shown)
-	}
-	first := slices.IndexFunc(story.Steps, round.has)
-	if first >= 0 {
-		story.Round = story.Steps[first]
 	}
 	unlisted := count(story.Steps, func(s *steps.Step) bool { return !n.isListed(s) })
 	if !n.Whole && (len(story.Steps) > longStory || n.Wordy && unlisted > 4*cutPart) {
@@ -200,13 +189,10 @@ func (n Nodes) withSenders(match func(*steps.Step) bool) stepSet {
 func (n Nodes) cut(story *Story) {
 	all := story.Steps
 	kept := n.withSenders(func(*steps.Step) bool { return false })
-	landmarks, end := 0, len(all)
-	if story.Round != nil { // which says nothing of how the run has come there
-		end = slices.Index(all, story.Round)
-	}
+	landmarks := 0
 	for i, s := range slices.Backward(all) {
 		switch {
-		case !n.OnlyLandmarks && (i < cutPart || i >= end-2*cutPart):
+		case !n.OnlyLandmarks && (i < cutPart || i >= len(all)-2*cutPart):
 			kept[s] = true
 		case landmarks < cutPart && n.Landmark(s):
 			kept[s] = true
