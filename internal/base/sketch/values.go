@@ -81,12 +81,6 @@ func (v *Value) IsLong() bool { return v != nil && v.size > 2*shortValue }
 
 func (v *Value) isScalar() bool { return v.kind < structKind }
 
-// IsWhole reports whether all of a value was read.
-func (v *Value) IsWhole() bool {
-	const mostExamined = 1 << 20 // which only shared objects exceed
-	return v.unread == 0 && !v.isUnread() && v.size < mostExamined && all(v.items, func(item Item) bool { return item.Value.IsWhole() })
-}
-
 // isAbsent reports whether a value is nil or an empty collection.
 func (v *Value) isAbsent() bool { return v.zero && (v.text == "nil" || !v.isScalar()) }
 

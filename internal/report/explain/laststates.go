@@ -17,7 +17,6 @@ const maxRoutines = 4
 
 // last returns the states of the nodes that the violation involves, without the fields that are constants.
 func (st *states) last(story *selection.Story) (all []State) {
-	var earlier []*biography
 	for _, b := range st.nodes {
 		if !st.isInvolved(b) {
 			continue
@@ -27,18 +26,7 @@ func (st *states) last(story *selection.Story) (all []State) {
 			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
 			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
 		})
-		order := func(path string) int {
-			if st.differs(b, path) {
-				return st.changes + b.lastChange(path).order
-			}
-			return b.lastChange(path).order
-		}
-		step := func(path string) int { return b.lastChange(path).step }
-		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, order, step)}
-		if st.terse {
-			st.referToEqual(state.Fields, varying, earlier)
-			earlier = append(earlier, b)
-		}
+		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, b.lastChange)}
 		switch {
 		case b.down && state.Fields != nil:
 			state.Nodes += ", before it went down"
@@ -49,21 +37,6 @@ func (st *states) last(story *selection.Story) (all []State) {
 		all = append(all, state)
 	}
 	return slices.DeleteFunc(all, State.isEmpty)
-}
-
-// referToEqual replaces the long values that an earlier node has too by its name.
-func (st *states) referToEqual(fields []Field, parts []sketch.Item, earlier []*biography) {
-	for _, part := range parts {
-		same := slices.IndexFunc(earlier, func(b *biography) bool { return sketch.Equal(b.last.At(part.Name), part.Value) })
-		i := slices.IndexFunc(fields, func(f Field) bool { return f.Name == st.printer.Path(part.Name) })
-		if same < 0 || i < 0 || !part.Value.IsWhole() {
-			continue
-		}
-		reference := "as on " + st.name(earlier[same].id)
-		if len(fields[i].Value) > 2*len(reference) {
-			fields[i].Value = reference
-		}
-	}
 }
 
 // isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it

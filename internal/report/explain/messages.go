@@ -117,7 +117,6 @@ func (n *nodeRun) message(sent *sim.TraceEvent) string {
 
 // receivedMessage returns the message of a step. It is short if the line above has sent it, and nothing like it.
 func (n *nodeRun) receivedMessage(s *steps.Step) string {
-	const longDescription = 44
 	sent := n.event(s.Event.Cause)
 	if s.Origin == nil || n.numbers[s.Origin] == 0 || n.numbers[s.Origin] != n.numbers[s]-1 {
 		return n.message(sent)
@@ -128,11 +127,7 @@ func (n *nodeRun) receivedMessage(s *steps.Step) string {
 	if slices.ContainsFunc(s.Origin.Events(sim.SendEvent), isAlike) {
 		return n.message(sent)
 	}
-	value := n.messages.value(sent.ID)
-	if value == nil && n.terse && !s.Drawn && len(sent.Detail) > longDescription {
-		return n.withKind(sent, "…")
-	}
-	return n.withKind(sent, n.printer.Recall(value))
+	return n.withKind(sent, n.printer.Recall(n.messages.value(sent.ID)))
 }
 
 // withKind returns the content of a message with its kind. The content is "" if the message describes itself.

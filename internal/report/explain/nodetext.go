@@ -159,7 +159,7 @@ func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string
 	for i := 0; i < len(groups); i++ {
 		more := len(groups) - maxParts
 		if i == maxParts/2 && more > 1 {
-			texts = append(texts, n.remainder(groups[i:i+more], receiver))
+			texts = append(texts, fmt.Sprintf("(%d more)", more))
 			i += more
 		}
 		text := n.act(s, groups[i], receiver)
@@ -178,32 +178,6 @@ func (n *nodeRun) acts(s *steps.Step, receiver func(sent *sim.TraceEvent) string
 		texts = append(texts, "halts")
 	}
 	return strings.Join(texts, "; ")
-}
-
-// remainder counts the acts in the middle of a very busy step. It keeps the kinds and the receivers of their messages.
-func (n *nodeRun) remainder(groups [][]steps.Act, receiver func(sent *sim.TraceEvent) string) string {
-	var kinds []string
-	receivers := make(map[string][]string)
-	for _, act := range slices.Concat(groups...) {
-		if act.Event == nil || act.Event.Kind != sim.SendEvent {
-			continue
-		}
-		kind, to := n.messages.Kind(act.Event.ID), receiver(act.Event)
-		if receivers[kind] == nil {
-			kinds = append(kinds, kind)
-		}
-		to, _, _ = strings.Cut(to, " (")
-		if !slices.Contains(receivers[kind], to) {
-			receivers[kind] = append(receivers[kind], to)
-		}
-	}
-	if kinds == nil {
-		return fmt.Sprintf("(%d more)", len(groups))
-	}
-	for i, kind := range kinds {
-		kinds[i] = kind + " to " + strings.Join(receivers[kind], ", ")
-	}
-	return fmt.Sprintf("(%d more, which send %s)", len(groups), strings.Join(kinds, " and "))
 }
 
 // belongTogether reports whether two acts are calls of the disk, or send the same message.

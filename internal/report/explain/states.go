@@ -141,16 +141,16 @@ const mostFields = 64
 // moreFields is the name of the field that counts the others.
 const moreFields = "and"
 
-// fields returns parts of a state as text. Of too many it keeps those with the highest ranks.
-func (st *states) fields(parts []sketch.Item, rank, step func(path string) int) (fields []Field) {
+// fields returns parts of a state as text. Of too many it keeps those that have changed last.
+func (st *states) fields(parts []sketch.Item, lastChange func(path string) change) (fields []Field) {
 	ranked := slices.Clone(parts)
-	sorted.StableFunc(ranked, func(a, b sketch.Item) int { return cmp.Compare(rank(b.Name), rank(a.Name)) })
+	sorted.StableFunc(ranked, func(a, b sketch.Item) int { return lastChange(b.Name).order - lastChange(a.Name).order })
 	if len(ranked) > mostFields {
 		ranked = ranked[:mostFields/2]
 	}
 	for _, part := range parts {
 		if slices.Contains(ranked, part) {
-			fields = append(fields, Field{st.printer.Path(part.Name), st.printer.Text(part.Value), step(part.Name)})
+			fields = append(fields, Field{st.printer.Path(part.Name), st.printer.Text(part.Value), lastChange(part.Name).step})
 		}
 	}
 	if len(parts) > len(ranked) {
@@ -159,15 +159,9 @@ func (st *states) fields(parts []sketch.Item, rank, step func(path string) int) 
 	return fields
 }
 
-// undated is [states.fields] without steps. It prefers the parts that change at some time.
+// undated is [states.fields] without steps.
 func (st *states) undated(parts []sketch.Item) []Field {
-	rank := func(path string) int {
-		if st.varying[path] {
-			return 1
-		}
-		return 0
-	}
-	return st.fields(parts, rank, func(string) int { return 0 })
+	return st.fields(parts, func(string) change { return change{} })
 }
 
 // remarks returns further rows for the line of a step: what others have changed, or what has survived a crash.

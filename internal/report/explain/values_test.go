@@ -325,7 +325,7 @@ func TestReportNamesTheRemedyForBytesAndForOneKind(t *testing.T) {
 	expectNoParts(t, got, "MessageKind")
 }
 
-func TestBusyStepKeepsAllThatItSends(t *testing.T) {
+func TestMiddleOfABusyStepIsCounted(t *testing.T) {
 	got := report(t, nil, func(w *sim.World) runner.Setup {
 		addMember(w, "a", member{start: func(m *member) {
 			for i := range 100 {
@@ -338,7 +338,7 @@ func TestBusyStepKeepsAllThatItSends(t *testing.T) {
 		addMember(w, "b", member{})
 		return failAt(w, time.Second)
 	})
-	expectParts(t, got, "(77 more, which send Elect to b)")
+	expectParts(t, got, "(77 more)", "b receives Elect")
 	expectShortLines(t, got)
 }
 
