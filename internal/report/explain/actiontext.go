@@ -10,7 +10,6 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/host"
-	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/models"
@@ -62,7 +61,7 @@ func (t *actionTeller) text(a *steps.Action) string {
 		if a.Text == host.ProgramEnded {
 			return node + " exits: exit status 0"
 		}
-		return node + " logs: " + t.cutter.Cut(redact.Text(withoutTime(a.Text)), statementWidth)
+		return node + " logs: " + t.focus.Cut(redact.Text(withoutTime(a.Text)), statementWidth)
 	case steps.Sends:
 		return fmt.Sprintf("%s to %s: %s", node, t.name(a.Peer), t.sent(a))
 	case steps.Refuses:
@@ -99,7 +98,7 @@ func (t *actionTeller) lifecycle(a *steps.Action) string {
 // operation describes that of a task with its result.
 func (t *actionTeller) operation(task *steps.Task) string {
 	op := task.Operation
-	cut := func(text string) string { return t.cutter.Cut(redact.Text(text), statementWidth) }
+	cut := func(text string) string { return t.focus.Cut(redact.Text(text), statementWidth) }
 	input := cut(fmt.Sprint(op.Input))
 	switch {
 	case task.Ending == nil:
@@ -128,12 +127,12 @@ func (t *actionTeller) statement(a *steps.Action) string {
 	default:
 		who += fmt.Sprintf(" (session %d)", a.Transaction.Session)
 	}
-	sql, outcome := t.cutter.CutSQL(a.Statement.SQL, statementWidth), t.cutter.Cut(a.Statement.Outcome, statementWidth)
+	sql, outcome := t.focus.Cut(a.Statement.SQL, statementWidth), t.focus.Cut(a.Statement.Outcome, statementWidth)
 	return who + ": " + strings.TrimSpace(sql+" "+outcome)
 }
 
 func (t *actionTeller) written(w *requests.Write) string {
-	return dataText(t.cutter, w.Data, w.Bytes, valueWidth)
+	return dataText(t.focus, w.Data, w.Bytes, valueWidth)
 }
 
 // sent describes data or a message, and says if it does not arrive.
@@ -145,9 +144,9 @@ func (t *actionTeller) sent(a *steps.Action) string {
 	case a.Write != nil:
 		return t.written(a.Write)
 	case a.Port != 0:
-		text = dataText(t.cutter, []byte(a.Text), len(a.Text), valueWidth)
+		text = dataText(t.focus, []byte(a.Text), len(a.Text), valueWidth)
 	default:
-		text = t.cutter.Cut(redact.Text(a.Text), valueWidth)
+		text = t.focus.Cut(redact.Text(a.Text), valueWidth)
 	}
 	if a.Lost != "" || a.Delay > steps.Slow {
 		text += " [" + mishapOf(a) + "]"
@@ -173,8 +172,7 @@ func (r *run) cargoOf(a *steps.Action) string {
 
 // statementOrAnswer names a statement that a node sends, or the answer to it if the node is a database.
 func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
-	cutter := selection.Cutter{Focus: focusOf(r)}
-	text := "`" + cutter.CutSQL(redact.Text(sql), valueWidth) + "`"
+	text := "`" + focusOf(r).Cut(redact.Text(sql), valueWidth) + "`"
 	if host.Of(r.result.World).Database(int(sender)) != nil {
 		return "the answer to " + text
 	}

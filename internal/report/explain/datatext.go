@@ -15,7 +15,7 @@ import (
 
 // dataText shows the data of a file or a connection, of which only the beginning may be known. Long binary data has only its
 // size, unless it has something that the violation names.
-func dataText(cutter *selection.Cutter, data []byte, size, width int) string {
+func dataText(focus *selection.Focus, data []byte, size, width int) string {
 	text, count := redact.Payload(string(data)), prose.LargeCount(size, "byte")
 	unprintable := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && !unicode.IsSpace(r) }
 	commands := requests.Commands(string(data))
@@ -25,7 +25,7 @@ func dataText(cutter *selection.Cutter, data []byte, size, width int) string {
 	case commands != nil:
 		text = "<" + strings.Join(commands, "; ") + ">"
 	case strings.ContainsFunc(text, unprintable):
-		relevant := cutter.Focus.Mentions(text)
+		relevant := focus.Mentions(text)
 		text = binaryText(text)
 		if len(text) > 2*width && !relevant {
 			return count
@@ -38,7 +38,7 @@ func dataText(cutter *selection.Cutter, data []byte, size, width int) string {
 		text = strconv.Quote(text)
 	}
 	if len(text) > width || len(data) < size {
-		return cutter.Cut(text, width) + " [" + count + "]"
+		return focus.Cut(text, width) + " [" + count + "]"
 	}
 	return text
 }

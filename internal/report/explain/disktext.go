@@ -105,7 +105,7 @@ func crashText(r *run, e *sim.TraceEvent) string {
 
 // A diskTeller describes what happens to files. The zero value shows no data.
 type diskTeller struct {
-	cutter  *selection.Cutter
+	focus   *selection.Focus
 	damaged map[string]bool                       // files whose calls are the last to be left out
 	losses  map[*simdisk.Operation]selection.Loss // the calls with which restarts destroy data
 }
@@ -179,7 +179,7 @@ func (d *diskTeller) rank(c *diskCall) (rank int) {
 		c.loss == selection.LossOfSubject,
 		steps.IsDiskFault(&c.Operation),
 		c.loss == selection.LossOfWork,
-		d.cutter != nil && d.cutter.Focus.Mentions(c.Subject()+" "+string(c.Data)),
+		d.focus != nil && d.focus.Mentions(c.Subject()+" "+string(c.Data)),
 		d.damaged[c.File] || d.damaged[c.To],
 		c.loss == selection.LossOfSetUp,
 		c.Op != "read" && c.Op != "open",
@@ -249,7 +249,7 @@ func (d *diskTeller) call(c *diskCall, name string) string {
 }
 
 func (d *diskTeller) offset(o *simdisk.Operation) string {
-	if d.cutter == nil || o.Offset == 0 {
+	if d.focus == nil || o.Offset == 0 {
 		return ""
 	}
 	return " at byte " + prose.Large(o.Offset)
@@ -257,10 +257,10 @@ func (d *diskTeller) offset(o *simdisk.Operation) string {
 
 // data returns what an operation has read or written, or only its size.
 func (d *diskTeller) data(o *simdisk.Operation) string {
-	if d.cutter == nil || redact.IsAboutSecrets(path.Base(o.File)) {
+	if d.focus == nil || redact.IsAboutSecrets(path.Base(o.File)) {
 		return prose.LargeCount(o.Bytes, "byte")
 	}
-	return dataText(d.cutter, o.Data, o.Bytes, dataWidth)
+	return dataText(d.focus, o.Data, o.Bytes, dataWidth)
 }
 
 // damage returns a further line for each file that a crash has damaged, and one for its directories.
@@ -274,9 +274,9 @@ func (d *diskTeller) damage(damage steps.Damage) string {
 	for _, o := range damage.Undone {
 		undone = append(undone, o.Subject())
 	}
-	lines := append([]string{""}, d.firstItems(files)...)
+	lines := append([]string{""}, firstItems(files)...)
 	if len(undone) > 0 {
-		lines = append(lines, "undone, because the directory was not synced: "+strings.Join(d.firstItems(undone), "; "))
+		lines = append(lines, "undone, because the directory was not synced: "+strings.Join(firstItems(undone), "; "))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -338,7 +338,7 @@ func partsOf(o *simdisk.Operation) string {
 
 // unsyncedData is data for a write that a crash has damaged.
 func (d *diskTeller) unsyncedData(o simdisk.Operation) string {
-	if d.cutter != nil && o.Bytes > dataWidth/2 && !d.cutter.Focus.Mentions(string(o.Data)) {
+	if d.focus != nil && o.Bytes > dataWidth/2 && !d.focus.Mentions(string(o.Data)) {
 		o.Data = nil // the line of the write has it
 	}
 	return d.data(&o)
@@ -364,15 +364,10 @@ func (d *diskTeller) lostWrites(all []*simdisk.Operation) (effects []string) {
 	return effects
 }
 
-// firstItems returns the first items and those that the violation is about, and counts the rest.
-func (d *diskTeller) firstItems(items []string) (shown []string) {
-	for _, item := range items {
-		if len(shown) < maxDiskItems || len(shown) < 2*maxDiskItems && d.cutter != nil && d.cutter.Focus.Mentions(item) {
-			shown = append(shown, item)
-		}
+// firstItems returns the first items, and counts the rest.
+func firstItems(items []string) []string {
+	if len(items) <= maxDiskItems {
+		return items
 	}
-	if len(shown) < len(items) {
-		shown = append(shown, fmt.Sprintf("and %d more", len(items)-len(shown)))
-	}
-	return shown
+	return append(items[:maxDiskItems:maxDiskItems], fmt.Sprintf("and %d more", len(items)-maxDiskItems))
 }

@@ -55,12 +55,12 @@ func (t *actionTeller) straggler(e *steps.Exchange) string {
 }
 
 func (t *actionTeller) message(m requests.Parts) string {
-	text := t.cutter.Cut(m.Title, valueWidth)
+	text := t.focus.Cut(m.Title, valueWidth)
 	if m.Headers != "" {
-		text += " (" + t.cutter.Cut(m.Headers, valueWidth) + ")"
+		text += " (" + t.focus.Cut(m.Headers, valueWidth) + ")"
 	}
 	if m.Body != "" {
-		text += " " + t.cutter.Cut(m.Body, valueWidth)
+		text += " " + t.focus.Cut(m.Body, valueWidth)
 	}
 	return text
 }

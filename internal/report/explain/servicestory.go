@@ -33,10 +33,7 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	service, focus := serviceOf(r.result, r.to), focusOf(r)
 	r.focusOnAssertion(focus, service)
 	shown := selection.Service(service, focus, passing)
-	teller := &actionTeller{r, diskTeller{&selection.Cutter{Focus: focus}, selection.DamagedFiles(service.Actions), selection.Losses(service.Actions, focus)}}
-	for _, a := range shown.Actions { // the cutter must have seen all texts to keep what differs
-		teller.text(a)
-	}
+	teller := &actionTeller{r, diskTeller{focus, selection.DamagedFiles(service.Actions), selection.Losses(service.Actions, focus)}}
 	for _, n := range neighbors { // the line of a tested choice must find its place between the actions
 		next := slices.IndexFunc(service.Actions, func(a *steps.Action) bool { return a.Event >= n.Event })
 		if next >= 0 && service.Actions[next].Kind != steps.Misses {
@@ -135,7 +132,7 @@ func (o *outline) addStep(a *steps.Action) {
 	if during != "" {
 		l.Text = "during " + during + ": " + l.Text
 	}
-	if o.cutter.Focus.Proves(t) {
+	if o.focus.Proves(t) {
 		l.Violation = t.Operation.Invoked == o.counterexample().Unexplained.Invoked
 		if a.Kind == steps.Asks {
 			l.Text += "\nas an operation: " + o.operation(t)

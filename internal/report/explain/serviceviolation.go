@@ -118,9 +118,8 @@ func (o *outline) headline() string {
 		return ""
 	}
 	if o.counterexample() != nil {
-		focus := o.cutter.Focus
-		proof := slices.DeleteFunc(slices.Clone(o.numbered), func(t *steps.Task) bool { return !focus.Proves(t) })
-		if len(proof) == 0 || len(proof) < len(focus.Evidence) {
+		proof := slices.DeleteFunc(slices.Clone(o.numbered), func(t *steps.Task) bool { return !o.focus.Proves(t) })
+		if len(proof) == 0 || len(proof) < len(o.focus.Evidence) {
 			return ""
 		}
 		return withRemark(o.describeViolation(""), o.cite(proof))
@@ -137,7 +136,7 @@ func (o *outline) headline() string {
 		message = withRemark(message, o.violation.Kind)
 	}
 	for _, t := range o.numbered {
-		if t.Ending != nil && t.Operation.Outcome == history.OK && o.cutter.Focus.Mentions(t.Head.Content()) {
+		if t.Ending != nil && t.Operation.Outcome == history.OK && o.focus.Mentions(t.Head.Content()) {
 			at := fmt.Sprintf(" at %v,", moment(t.Ending.At))
 			message = strings.Replace(message, at, fmt.Sprintf(" in step %d,", o.number(t)), 1)
 		}

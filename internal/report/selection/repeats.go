@@ -19,19 +19,11 @@ type Repeat struct {
 // incidental matches what differs between two attempts: times, durations and the ports of clients.
 var incidental = regexp.MustCompile(`\d\d:\d\d:\d\d[.\d]*|\b1[5-9]\d{8}[.\d]*|[\d.]+(ns|µs|ms|s)\b|\.\d+:\d{5}\b`)
 
-// randomName matches the part of a name that os.CreateTemp draws.
-var randomName = regexp.MustCompile(`[1-9]\d{6,}`)
-
 // identityOf returns a text that only the repetitions of an action share with it.
 func identityOf(a *steps.Action) string {
 	content := a.Content()
 	if a.Kind == steps.Prints || a.Kind == steps.Queries && !a.Changes() || a.Kind == steps.Invokes || a.Troubled() {
 		content = incidental.ReplaceAllString(content, "")
-	}
-	for _, o := range a.Disk {
-		if o.Op == "rename" {
-			content = strings.ReplaceAll(content, o.File, randomName.ReplaceAllString(o.File, ""))
-		}
 	}
 	if a.Kind == steps.Misses {
 		content += a.Delay.Round(time.Millisecond).String()

@@ -13,7 +13,7 @@ const (
 	serviceLines   = 70  // what these leave of it is for other actions,
 	leastDetails   = 25  // but no less than this
 	mostIncidental = 10  // of those, actions for which nothing speaks
-	alike          = 8   // of more similar actions in a row, only the first two and the last two count
+	alike          = 8   // similar actions, after which further ones weigh less
 	lastWords      = 5   // lines of output before an exit or a panic
 )
 

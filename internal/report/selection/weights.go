@@ -23,25 +23,24 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	weights := make(map[*steps.Action]int)
 	usual := usualShapes(passing)
 	relevance := relevanceOf(actions, focus)
-	shapes, seen := make([]string, len(actions)), make(map[string]int)
-	intact, damaged := intactRedis(actions), DamagedFiles(actions)
+	seen := make(map[string]int)
+	intact := intactRedis(actions)
 	harmed := slices.ContainsFunc(actions, harmsFiles)
-	undone := slices.ContainsFunc(actions, func(a *steps.Action) bool { return len(a.Damage.Undone) > 0 })
-	for i, a := range actions {
-		shapes[i] = shapeOf(a)
-		seen[shapes[i]]++
+	for _, a := range actions {
+		shape := shapeOf(a)
+		seen[shape]++
 		add := func(applies bool, weight int) {
 			if applies {
 				weights[a] += weight
 			}
 		}
-		unusual := usual[shapes[i]] < len(passing)
+		unusual := usual[shape] < len(passing)
 		weights[a] = relevance[a]
 		add(unusual && a.Task.Actions[0].Kind != steps.Starts, notable) // passing runs may just have no restart
 		add(a.Changes() || a.Kind == steps.Sends, notable)
 		add(a.Troubled() || a.Kind == steps.Prints && unusual && LooksLikeError(a.Text), notable)
 		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
-		add(seen[shapes[i]] > alike && weights[a] > 0, -notable)
+		add(seen[shape] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
 		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong) // how it stores data
 		add(focus.Proves(a.Task), strong)
@@ -51,15 +50,12 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
-		// That a file was created goes without saying where its writes are damaged.
-		implied := onlyCreates(a) && !undone && damaged[a.Disk[len(a.Disk)-1].File]
 		// How a first start sets up its files matters only if something happens to them.
 		setsUp := a.Kind == steps.UsesDisk && a.Changes() && a.Task.Actions[0].Kind == steps.Starts && a.Task.Head.At == 0
-		if isRoutine(a) || implied || setsUp && !harmed || intact[a.Node] && (a.Kind == steps.UsesDisk || a.At == 0) {
+		if isRoutine(a) || setsUp && !harmed || intact[a.Node] && (a.Kind == steps.UsesDisk || a.At == 0) {
 			weights[a] = -slight
 		}
 	}
-	thinOut(actions, shapes, relevance, weights)
 	weighLastWords(actions, focus.Asserter, weights)
 	foldStarts(actions, weights)
 	weighLosses(actions, focus, weights)
@@ -71,12 +67,6 @@ func isRoutine(a *steps.Action) bool {
 		return a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed
 	}
 	return a.Write != nil && a.Write.Routine()
-}
-
-// onlyCreates reports whether an action of a first start makes empty files or directories, and nothing else.
-func onlyCreates(a *steps.Action) bool {
-	other := func(o *simdisk.Operation) bool { return o.Op != "create" || o.Err != nil }
-	return a.Kind == steps.UsesDisk && a.At == 0 && !slices.ContainsFunc(a.Disk, other)
 }
 
 func harmsFiles(a *steps.Action) bool {
@@ -152,31 +142,6 @@ func DamagedFiles(actions []*steps.Action) map[string]bool {
 		}
 	}
 	return names
-}
-
-// thinOut takes the weight from the middle of each long series of similar actions, such as heartbeats or the rows of a
-// batch. A series ends at a request or a crash.
-func thinOut(actions []*steps.Action, shapes []string, relevance, weights map[*steps.Action]int) {
-	type key struct {
-		shape             string
-		relevance, period int
-	}
-	series := make(map[key][]*steps.Action)
-	period := 0
-	for i, a := range actions {
-		if isLandmark(a) {
-			period++
-		}
-		k := key{shapes[i], relevance[a], period}
-		series[k] = append(series[k], a)
-	}
-	for _, similar := range series {
-		if len(similar) > alike {
-			for _, a := range similar[2 : len(similar)-2] {
-				weights[a] = -slight
-			}
-		}
-	}
 }
 
 // stackFrame matches the lines of a stack that Go prints.
