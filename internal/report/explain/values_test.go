@@ -456,3 +456,15 @@ func BenchmarkReportOfHugeMessages(b *testing.B) {
 		})
 	}
 }
+
+func TestPartsOfTheSimulationAreNoState(t *testing.T) {
+	got := report(t, nil, func(w *sim.World) runner.Setup {
+		start := func(a *adapter[[]any]) {
+			file, _ := a.env.Disk().Create("log")
+			a.Library = []any{a.env, a.env.Disk(), file, w, w.Network()}
+		}
+		w.AddNode("a", func() sim.Node { return &adapter[[]any]{start: start} })
+		return failAt(w, time.Second)
+	})
+	expectParts(t, got, "a: Library [_ _ _ _ _]")
+}
