@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/sim"
 )
 
@@ -37,7 +37,7 @@ func TestRoleLastsUntilNodeGivesItUpTakesAnotherOrGoesDown(t *testing.T) {
 	w.At(8*time.Second, func() { w.Crash(1) })
 	w.RunFor(10 * time.Second)
 	var got []string
-	for _, r := range engine.Roles(w.Trace()) {
+	for _, r := range record.Roles(w.Trace()) {
 		got = append(got, fmt.Sprintf("%v: %s from %v to %v", r.Node, r.Name, r.Began, r.Ended))
 		if e := w.Trace().Events[r.Event-1]; e.Kind != sim.RoleEvent || e.Node != r.Node || e.At != r.Began || e.Name != r.Name {
 			t.Errorf("role %+v began with %v", r, e)
@@ -69,8 +69,8 @@ func TestTraceDescribesChangesOfRole(t *testing.T) {
 }
 
 func TestRoleHoldsFromItsBeginningUntilJustBeforeItsEnd(t *testing.T) {
-	ended := engine.Role{Began: 2, Ended: 4}
-	lasting := engine.Role{Began: 2}
+	ended := record.Role{Began: 2, Ended: 4}
+	lasting := record.Role{Began: 2}
 	for at, want := range map[time.Duration][2]bool{1: {false, false}, 2: {true, true}, 3: {true, true}, 4: {false, true}} {
 		expect(t, fmt.Sprint("at ", int(at)), [2]bool{ended.Holds(at), lasting.Holds(at)}, want)
 	}
@@ -80,7 +80,7 @@ func TestUnrecordedRunHasNoRoles(t *testing.T) {
 	w := sim.NewWorld(sim.Options{})
 	w.AddNode("node 1", takesRoles(map[int]string{1: "leader of term 1"}))
 	w.RunFor(10 * time.Second)
-	if roles := engine.Roles(w.Trace()); len(roles) > 0 {
+	if roles := record.Roles(w.Trace()); len(roles) > 0 {
 		t.Errorf("got roles %v", roles)
 	}
 }

@@ -75,10 +75,14 @@ func NewWorld(options Options) *World {
 	return (*World)(w)
 }
 
+// The next three methods must not be inlined: their closures would get the name of the caller, and appear in its stacks.
+
 // AddNode adds a server written as a state machine, and starts it. It calls
 // newNode at each start of the server to create its [Node]. Names identify nodes
 // in random decisions, so they must be unique: if the name is taken, the node's
 // number is added to it.
+//
+//go:noinline
 func (w *World) AddNode(name string, newNode func() Node) NodeID {
 	start := func(node engine.Node, a *engine.Actor) { node.(Node).Start(env{a}) }
 	return w.engine().AddNode(name, func() engine.Node { return newNode() }, start)
@@ -86,6 +90,8 @@ func (w *World) AddNode(name string, newNode func() Node) NodeID {
 
 // Go adds a client, and starts it. A client is sequential code: f can block, in
 // [Process.Call] for example. If the client crashes, f starts from the beginning.
+//
+//go:noinline
 func (w *World) Go(name string, f func(p *Process)) NodeID {
 	return w.engine().Go(name, func(p *engine.Process) { f((*Process)(p)) })
 }
@@ -95,6 +101,8 @@ func (w *World) Go(name string, f func(p *Process)) NodeID {
 // crashes, f starts from the beginning when it restarts. Keep all its state in
 // variables of f, which a crash must lose, or on its disk. Once f has returned,
 // the server ignores messages until it is restarted.
+//
+//go:noinline
 func (w *World) Serve(name string, f func(p *Process)) NodeID {
 	return w.engine().Serve(name, func(p *engine.Process) { f((*Process)(p)) })
 }

@@ -66,7 +66,7 @@ type lifecycle struct {
 	HaltReason  error         // with which it has halted itself, until it starts again
 }
 
-// never is a virtual time after the end of every run.
+// Never is a virtual time after the end of every run.
 const Never = time.Duration(1<<63 - 1)
 
 // addActor adds an actor. Names are part of the keys of choices: if the name is
@@ -89,7 +89,7 @@ func (w *World) addActor(name string) *Actor {
 	return a
 }
 
-// actor returns the actor at id. It panics if there is none.
+// Actor returns the actor at id. It panics if there is none.
 func (w *World) Actor(id NodeID) *Actor {
 	number := int(id.Node())
 	if number == 0 || number >= len(w.actors) {
@@ -120,14 +120,14 @@ func (e noSuchNode) Error() string {
 	return fmt.Sprintf("sim: no node %v: want 1 to %d", e.id, e.nodes)
 }
 
-// localNow returns the virtual time at the current point of a running handler;
+// LocalNow returns the virtual time at the current point of a running handler;
 // between handlers, it returns the time at which the next one can start.
 func (a *Actor) LocalNow() time.Duration { return max(a.world.now, a.BusyUntil) + a.spent }
 
-// life returns a number that grows each time the actor goes down, or a start of it is canceled.
+// Life returns a number that grows each time the actor goes down, or a start of it is canceled.
 func (a *Actor) Life() uint32 { return a.incarnation + a.Exits }
 
-// powered reports whether the actor is up, or at least the kernel of its machine.
+// Powered reports whether the actor is up, or at least the kernel of its machine.
 func (a *Actor) Powered() bool { return a.Up || a.HasKernel() }
 
 // free reports whether the actor can handle an event now.
@@ -305,4 +305,25 @@ func (w *World) Servers() []NodeID {
 		}
 	}
 	return servers
+}
+
+// Role records that the process takes a role, such as "orchestrator". An empty role records that it gives up the current
+// one.
+func (a *Actor) Role(format string, args ...any) {
+	a.Enter()
+	w := a.world
+	if w.trace == nil {
+		return
+	}
+	name := fmt.Sprintf(format, args...)
+	detail := "became " + name
+	if name == "" {
+		if a.role == "" {
+			return
+		}
+		detail = "steps down as " + a.role
+	}
+	a.role = name
+	event := w.Record(a.LocalNow(), RoleEvent, w.current.cause, a.id, 0, name, detail)
+	w.Tell(Event{Kind: Logged, Actor: a, ID: event, Name: "became " + format, Value: args})
 }

@@ -134,7 +134,7 @@ func (a *Actor) Sometimes(situation string, ok bool) {
 }
 
 // Situations returns everything recorded with [World.Sometimes] and
-// [Env.Sometimes], sorted by name.
+// [Actor.Sometimes], sorted by name.
 func (w *World) Situations() []Situation {
 	var all []Situation
 	for _, name := range sorted.Keys(w.assertions.situations) {
@@ -143,7 +143,7 @@ func (w *World) Situations() []Situation {
 	return all
 }
 
-// A namedCount says how often an assertion was evaluated.
+// A NamedCount says how often an assertion was evaluated.
 type NamedCount struct {
 	Name  string
 	Count uint64

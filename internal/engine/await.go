@@ -2,7 +2,7 @@ package engine
 
 import "time"
 
-// await blocks the process until done returns true. Whoever makes it so calls [World.notify]. What describes the wait,
+// Await blocks the process until done returns true. Whoever makes it so calls [World.notify]. What describes the wait,
 // for reports.
 func (p *Process) Await(what string, done func() bool) {
 	p.awaited = done
@@ -12,7 +12,7 @@ func (p *Process) Await(what string, done func() bool) {
 	p.awaited = nil
 }
 
-// notify lets the processes go on whose wait in await is over.
+// Notify lets the processes go on whose wait in await is over.
 func (w *World) Notify() {
 	for _, a := range w.Actors() {
 		p := a.Process

@@ -25,7 +25,7 @@ func (w *World) alternative(name string) *unusual {
 	return nil
 }
 
-// Buggify sets how often [Env.Buggify] returns true for an alternative, from now
+// Buggify sets how often [Actor.Buggify] returns true for an alternative, from now
 // on. The default is 0, never.
 func (w *World) Buggify(alternative string, rate choice.Rate) {
 	if known := w.alternative(alternative); known != nil {
@@ -35,14 +35,14 @@ func (w *World) Buggify(alternative string, rate choice.Rate) {
 	}
 }
 
-// HasOffered reports whether a node has called [Env.Buggify] with an alternative while its rate was above 0.
+// HasOffered reports whether a node has called [Actor.Buggify] with an alternative while its rate was above 0.
 func (w *World) HasOffered(alternative string) bool {
 	known := w.alternative(alternative)
 	return known != nil && known.streams != nil
 }
 
 // Buggify reports whether to take a correct but unusual alternative. See
-// [Env.Buggify].
+// [Actor.Buggify].
 func (a *Actor) Buggify(alternative string) bool {
 	a.Enter()
 	taken := a.Takes(alternative)
@@ -77,7 +77,7 @@ func (a *Actor) Takes(alternative string) bool {
 	return true
 }
 
-// Offered returns the names of the alternatives that the code has offered so far: see [Env.Buggify].
+// Offered returns the names of the alternatives that the code has offered so far: see [Actor.Buggify].
 func (w *World) Offered() (names []string) {
 	for _, a := range w.alternatives.rated {
 		if w.HasOffered(a.name) {
@@ -87,7 +87,7 @@ func (w *World) Offered() (names []string) {
 	return names
 }
 
-// An askedAlternative is a name that nodes have passed to [Env.Buggify].
+// An AskedAlternative is a name that nodes have passed to [Actor.Buggify].
 type AskedAlternative struct {
 	Name  string
 	Taken bool // the answer was true at least once

@@ -52,7 +52,7 @@ func (w *World) boot(a *Actor) {
 }
 
 // Restart starts a server or client if it is down. If its crash waits for the end
-// of a handler, so does the restart. A program that [World.Stop] has asked to end
+// of a handler, so does the restart. A guest that has been asked to end
 // is started when it has done so.
 func (w *World) Restart(id NodeID) {
 	switch a := w.Actor(id); {
@@ -245,8 +245,8 @@ func (a *Actor) haltNow() {
 }
 
 // HaltReason returns the error with which a node halted itself. It returns nil
-// if the node did not halt or has started again. A program halts when it exits with
-// an error or dies of a signal, unless [World.Stop] has asked it to end.
+// if the node did not halt or has started again. A guest halts when it exits with
+// an error or dies of a signal, unless it has been asked to end.
 func (w *World) HaltReason(id NodeID) error { return w.Actor(id).HaltReason }
 
 // Stopping says whether a supervisor has asked a guest to end, and what comes after that.

@@ -11,7 +11,7 @@ func (w *World) EndDelays(at time.Duration) {
 	w.network.EndDelays(at)
 }
 
-// untilDelaysEnd returns d, or less if delays end during the time d from now on. It
+// UntilDelaysEnd returns d, or less if delays end during the time d from now on. It
 // returns at least healthy, the time that it may take without faults.
 func (w *World) UntilDelaysEnd(now, d, healthy time.Duration) time.Duration {
 	if w.delaysEnd == 0 {

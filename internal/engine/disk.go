@@ -197,7 +197,7 @@ func (s diskChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	return s.a.world.options.Choices.Choose(topic, index, n)
 }
 
-// The reach of a write says which faults can leave a part of it.
+// The Reach of a write says which faults can leave a part of it.
 type Reach uint8
 
 const (

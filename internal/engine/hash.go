@@ -45,7 +45,7 @@ func (h *Hash) addBytes(data []byte) {
 	}
 }
 
-// hashText returns the FNV-1a hash of text.
+// HashText returns the FNV-1a hash of text.
 func HashText(text string) uint64 {
 	h := uint64(14695981039346656037)
 	for i := range len(text) {
@@ -54,7 +54,7 @@ func HashText(text string) uint64 {
 	return h
 }
 
-// mix hashes two words into one.
+// Mix hashes two words into one.
 func Mix(a, b uint64) uint64 {
 	high, low := bits.Mul64(a^0xa0761d6478bd642f, b^0xe7037ed1a0b428db)
 	return high ^ low

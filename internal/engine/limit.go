@@ -71,7 +71,7 @@ func (t tallies) most() string {
 	return strings.Join(parts, ", ")
 }
 
-// enter is called by each method of the Env. It interrupts handlers that exceed
+// Enter is called by each method of the Env. It interrupts handlers that exceed
 // callLimit, and those that go on after they were interrupted.
 func (a *Actor) Enter() {
 	if a.calls++; a.calls > callLimit {

@@ -14,7 +14,7 @@ type Monitor struct {
 	builds  atomic.Bool   // the binary is built again for machines, which can take minutes
 }
 
-// programBuilds counts the programs that this process is building. Runs with machines take turns, so any of them may be
+// ProgramBuilds counts the programs that this process is building. Runs with machines take turns, so any of them may be
 // waiting for that.
 var ProgramBuilds atomic.Int32
 
@@ -54,7 +54,7 @@ func (m *Monitor) stopWith(ctx context.Context) (cancel func() bool) {
 	return context.AfterFunc(ctx, func() { m.signals.Or(stopSignal) })
 }
 
-// stopped answers signals, and reports whether the run has to end.
+// Stopped answers signals, and reports whether the run has to end.
 func (m *Monitor) Stopped() bool {
 	return m.signals.Load() != 0 && m.signals.And(^advanceSignal)&stopSignal != 0
 }

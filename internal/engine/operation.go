@@ -86,7 +86,7 @@ func (a *Actor) passNamed(server *Actor, operation, name, kind string, peer Node
 	return a.Announce(server, Operation{Op: operation, Name: name, Kind: kind, Peer: int(peer), Where: w.current.operation.byName})
 }
 
-// announce tells the interceptors of an operation that a is about to make, of its own or for another server. It fills in
+// Announce tells the interceptors of an operation that a is about to make, of its own or for another server. It fills in
 // the node, the time and the step. It returns the argument for passed, which is nil if no interceptor has changed the operation.
 func (a *Actor) Announce(server *Actor, operation Operation) *Operation {
 	w := a.world
@@ -109,7 +109,7 @@ func (a *Actor) Announce(server *Actor, operation Operation) *Operation {
 	return new(*p) // the operation may block while others are announced
 }
 
-// passed ends an operation.
+// Passed ends an operation.
 func (a *Actor) Passed(p *Operation) {
 	if p != nil {
 		a.finish(p)
@@ -135,7 +135,7 @@ func (a *Actor) passMessage(receiver *Actor, m Message, kind *Kind) *Operation {
 	}
 }
 
-// calledFrom is [Operation.Where] for a place that has a call stack.
+// CalledFrom is [Operation.Where] for a place that has a call stack.
 func CalledFrom(stack func() []runtime.Frame, reach Reach) func() (in, exact string) {
 	var in, exact string
 	return func() (string, string) {
@@ -148,7 +148,7 @@ func CalledFrom(stack func() []runtime.Frame, reach Reach) func() (in, exact str
 }
 
 // Point marks a code location where a fault would be interesting. See
-// [Env.Point].
+// [Actor.Point].
 func (a *Actor) Point(name string) {
 	a.Enter()
 	w := a.world
@@ -167,7 +167,7 @@ func (a *Actor) Point(name string) {
 	}
 }
 
-// crashIfDue interrupts the running handler if a crash is planned for now.
+// CrashIfDue interrupts the running handler if a crash is planned for now.
 func (a *Actor) CrashIfDue() {
 	if a.world.current.actor == a && a.LocalNow() >= a.crashAt {
 		a.leave(crashed)

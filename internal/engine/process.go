@@ -113,7 +113,7 @@ func (p *Process) step() {
 	p.resume()
 }
 
-// park blocks the process until step is called. Waiting and target describe what
+// Park blocks the process until step is called. Waiting and target describe what
 // it waits for.
 func (p *Process) Park(waiting string, target NodeID) {
 	if p.actor.InGuest() {

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// An event is an entry of the queue. It has no pointers, so that moving it needs
+// An entry is an event in the queue. It has no pointers, so that moving it needs
 // no write barriers, and only four fields, which the compiler keeps in registers.
 type entry struct {
 	at   time.Duration

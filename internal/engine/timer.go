@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// A timer is a timer of an actor until its next crash. Setting it to a later time
+// A Timer is a timer of an actor until its next crash. Setting it to a later time
 // does not queue an event: when the earlier event comes, the timer is not due yet
 // and queues another. This makes it cheap to reset an election timeout at every
 // heartbeat.
@@ -175,7 +175,7 @@ func (w *World) fire(t *Timer) {
 // A timer counts as periodic at the end of a chain of this length. Shorter ones are the timeouts of successive steps.
 const periodicChain = 3
 
-// inPeriodicTimer reports whether the running handler is that of a timer which keeps setting itself.
+// InPeriodicTimer reports whether the running handler is that of a timer which keeps setting itself.
 func (w *World) InPeriodicTimer() bool {
 	return w.InTimer() && w.current.chain == periodicChain
 }

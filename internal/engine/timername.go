@@ -9,7 +9,7 @@ import (
 	"seedbed.example/internal/callstack"
 )
 
-// lateness returns for how long a timer has been due. A drifting clock can skip the nanosecond of its deadline.
+// Lateness returns for how long a timer has been due. A drifting clock can skip the nanosecond of its deadline.
 func (t *Timer) Lateness() time.Duration {
 	a := t.actor
 	return (a.Clock.Monotonic(a.LocalNow()) - t.deadline).Truncate(time.Microsecond)

@@ -188,7 +188,7 @@ func (e TraceEvent) String() string {
 	return line
 }
 
-// noteEffect adds to the trace what a fault of some kind does to the actor now. Text continues a sentence that begins
+// NoteEffect adds to the trace what a fault of some kind does to the actor now. Text continues a sentence that begins
 // with the actor's name.
 func (a *Actor) NoteEffect(kind, text string) uint64 {
 	return a.world.Record(a.LocalNow(), FaultEvent, a.world.current.cause, a.id, 0, kind, text)

@@ -3,7 +3,7 @@ package explain
 import (
 	"time"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -44,7 +44,7 @@ func Episodes(r *runner.Result) []Episode {
 	for i := range trace.Events {
 		t.add(&trace.Events[i])
 	}
-	for _, role := range engine.Roles(trace) {
+	for _, role := range record.Roles(trace) {
 		t.all = append(t.all, Episode{Kind: RoleEpisode, Node: role.Node, Text: role.Name, Began: role.Began, Ended: role.Ended, event: role.Event})
 	}
 	return t.all

@@ -1,15 +1,16 @@
-package engine
+package record
 
 import (
-	"fmt"
 	"time"
+
+	"seedbed.example/internal/engine"
 )
 
 // A Role is a role that a node had for some time, such as leader or primary,
-// as it reported with [Env.Role]. It lasts until the node takes another role,
+// as it reported with [engine.Actor.Role]. It lasts until the node takes another role,
 // gives it up, or goes down.
 type Role struct {
-	Node  NodeID
+	Node  engine.NodeID
 	Name  string // "leader of term 5"
 	Event uint64 // the ID of the event in which the node took it
 	Began time.Duration
@@ -22,46 +23,25 @@ func (r *Role) Holds(at time.Duration) bool {
 }
 
 // Roles returns the roles that nodes had, in the order in which they began.
-func Roles(t *Trace) []Role {
+func Roles(t *engine.Trace) []Role {
 	if t == nil {
 		return nil
 	}
 	var roles []Role
-	current := make(map[NodeID]int) // index in roles of each node's current role
+	current := make(map[engine.NodeID]int) // index in roles of each node's current role
 	for i := range t.Events {
 		e := &t.Events[i]
-		if e.Kind != RoleEvent && e.Kind != CrashEvent && e.Kind != HaltEvent {
+		if e.Kind != engine.RoleEvent && e.Kind != engine.CrashEvent && e.Kind != engine.HaltEvent {
 			continue
 		}
 		if i, ok := current[e.Node]; ok {
 			roles[i].Ended = e.At
 			delete(current, e.Node)
 		}
-		if e.Kind == RoleEvent && e.Name != "" {
+		if e.Kind == engine.RoleEvent && e.Name != "" {
 			current[e.Node] = len(roles)
 			roles = append(roles, Role{Node: e.Node, Name: e.Name, Event: e.ID, Began: e.At})
 		}
 	}
 	return roles
-}
-
-// Role records that the process takes a role, such as "orchestrator". An empty role records that it gives up the current
-// one.
-func (a *Actor) Role(format string, args ...any) {
-	a.Enter()
-	w := a.world
-	if w.trace == nil {
-		return
-	}
-	name := fmt.Sprintf(format, args...)
-	detail := "became " + name
-	if name == "" {
-		if a.role == "" {
-			return
-		}
-		detail = "steps down as " + a.role
-	}
-	a.role = name
-	event := w.Record(a.LocalNow(), RoleEvent, w.current.cause, a.id, 0, name, detail)
-	w.Tell(Event{Kind: Logged, Actor: a, ID: event, Name: "became " + format, Value: args})
 }
