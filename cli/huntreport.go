@@ -37,24 +37,29 @@ type huntObject struct {
 	EarlierRuns      uint64               `json:"earlierRuns,omitempty"` // of a hunt that was resumed
 	*failureGroups                        // of a hunt that kept going
 	Findings         []findingObject      `json:"findings,omitempty"` // of a fleet
-	RunsPerSecond    float64              `json:"runsPerSecond"`
-	TraceHash        sim.Hash             `json:"traceHash"` // over all runs, in any order
-	Events           uint64               `json:"events"`
-	Messages         uint64               `json:"messages"`
-	Operations       uint64               `json:"operations"`
-	Answered         uint64               `json:"answered"`   // operations whose outcome is known
-	LateFaults       uint64               `json:"lateFaults"` // that began when all clients had finished
-	SimulatedSeconds float64              `json:"simulatedSeconds"`
-	WallSeconds      float64              `json:"wallSeconds"`
-	Injected         map[string]int       `json:"injected"`        // how often each kind of fault was injected
-	Situations       []engine.Situation   `json:"situations"`      // the states that the runs reached, and how often
-	Evidence         []evidence.Item      `json:"evidence"`        // what the checks have examined, and what was excused
-	Figures          []strategy.Figure    `json:"figures"`         // of the strategy
-	Sweep            *strategy.Coverage   `json:"sweep,omitempty"` // how far it has come
-	Corpus           []corpusObject       `json:"corpus"`          // repro files that ran first
-	Notes            []string             `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
-	Hint             string               `json:"hint,omitempty"`  // what the programs lack even without faults
-	Error            string               `json:"error,omitempty"` // files that could not be written
+	huntTotals
+	Figures []strategy.Figure  `json:"figures"`         // of the strategy
+	Sweep   *strategy.Coverage `json:"sweep,omitempty"` // how far it has come
+	Corpus  []corpusObject     `json:"corpus"`          // repro files that ran first
+	Notes   []string           `json:"notes,omitempty"` // what the hunt did otherwise than it was asked to
+	Hint    string             `json:"hint,omitempty"`  // what the programs lack even without faults
+	Error   string             `json:"error,omitempty"` // files that could not be written
+}
+
+// huntTotals are the sums over all runs of a hunt.
+type huntTotals struct {
+	RunsPerSecond    float64            `json:"runsPerSecond"`
+	TraceHash        sim.Hash           `json:"traceHash"` // over all runs, in any order
+	Events           uint64             `json:"events"`
+	Messages         uint64             `json:"messages"`
+	Operations       uint64             `json:"operations"`
+	Answered         uint64             `json:"answered"`   // operations whose outcome is known
+	LateFaults       uint64             `json:"lateFaults"` // that began when all clients had finished
+	SimulatedSeconds float64            `json:"simulatedSeconds"`
+	WallSeconds      float64            `json:"wallSeconds"`
+	Injected         map[string]int     `json:"injected"`   // how often each kind of fault was injected
+	Situations       []engine.Situation `json:"situations"` // the states that the runs reached, and how often
+	Evidence         []evidence.Item    `json:"evidence"`   // what the checks have examined, and what was excused
 }
 
 func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailure) huntObject {
@@ -63,10 +68,14 @@ func newHuntObject(r *explore.Report, corpus *replayer.Corpus, found *firstFailu
 		Runs: r.Runs, Failures: len(r.Failures), Ignored: r.IgnoredRuns(), Notes: r.Notes, Hint: r.Hint(),
 		Seeds: emptyNotNull(failingSeeds(r)), UnknownSeeds: emptyNotNull(r.Unknown), FirstFailure: found,
 		SeedText: exact(r.From), SeedsText: allExact(failingSeeds(r)), UnknownSeedsText: allExact(r.Unknown),
-		RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
-		Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late, SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
-		EarlierRuns: r.Earlier, Injected: r.Injected, Situations: emptyNotNull(r.Situations), Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),
-		Sweep: r.Sweep, Evidence: emptyNotNull(r.Facts().Basis.Evidence.Items),
+		huntTotals: huntTotals{
+			RunsPerSecond: r.RunsPerSecond(), TraceHash: r.Digest, Events: r.Counts.Events, Messages: r.Counts.Messages,
+			Operations: r.Operations, Answered: r.Answered, LateFaults: r.Late,
+			SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: r.Wall().Seconds(),
+			Injected: r.Injected, Situations: emptyNotNull(r.Situations), Evidence: emptyNotNull(r.Facts().Basis.Evidence.Items),
+		},
+		EarlierRuns: r.Earlier, Figures: emptyNotNull(r.Figures), Corpus: newCorpusObjects(corpus),
+		Sweep: r.Sweep,
 	}
 	if len(r.Failures) > 0 {
 		object.Violations = r.Failures[0].Violations

@@ -43,22 +43,36 @@ type Result struct {
 	overridden *choicelog.Overridden // nil without overrides
 	reasonKind reason.Kind           // of Reason
 	evidence   evidence.Evidence
-	span       time.Duration // of the fault phase
-	overtime   overtime
-	rest       rest
-	skipped    time.Duration // see [Result.Skipped]
-	ofService  bool          // see [Result.IsService]
-	ownSizes   sizes         // see [Result.OwnSizes]
-	repeats    bool          // the run repeats one that has failed
+	phases
+	ofService bool  // see [Result.IsService]
+	ownSizes  sizes // see [Result.OwnSizes]
+	repeats   bool  // the run repeats one that has failed
 
-	// These are for the series that the run belongs to.
+	inSeries
+
+	pairing
+}
+
+// A pairing joins a run that follows a plan with one that follows a list of steps.
+type pairing struct {
+	listed, planned *Result // see [Result.Pair]
+	unlisted        string  // see [Result.Unlisted]
+}
+
+// phases says how long those of a run were.
+type phases struct {
+	span     time.Duration // of the fault phase
+	overtime overtime
+	rest     rest
+	skipped  time.Duration // see [Result.Skipped]
+}
+
+// inSeries is what a result tells the series that its run belongs to.
+type inSeries struct {
 	run       *run    // nil if a test has driven the world
 	attempt   attempt // that has made the run
 	hurried   bool    // see [surroundings.Purpose.MayHurry]
 	isolation machine.Isolation
-
-	listed, planned *Result // see [Result.Pair]
-	unlisted        string  // see [Result.Unlisted]
 }
 
 // NotInjected returns the entries of the plan that did not occur.

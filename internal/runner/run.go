@@ -55,7 +55,7 @@ func (s *Scenario) runOnce(ctx context.Context, a attempt) (*Result, error) {
 		r.twin = twin
 		r.build(values)
 	}
-	result := &Result{Scenario: s.ID, Config: a.config, Values: values, World: r.world, run: r}
+	result := &Result{Scenario: s.ID, Config: a.config, Values: values, World: r.world, inSeries: inSeries{run: r}}
 	if err := r.execute(result); err != nil {
 		return nil, err
 	}
@@ -310,12 +310,7 @@ type run struct {
 	servers  []sim.NodeID
 	clients  *clients // nil without a workload
 	injector *faults.Injector
-	core     []sim.NodeID // the servers that were healed
-
-	groups   [][]sim.NodeID // as [Setup.Groups] has last returned them
-	coreGrew time.Duration  // when a change of those has last added servers to the core, or 0
-
-	restHealed time.Duration // when the faults of the other servers ended too, or 0: see [run.healRest]
+	healing
 
 	readiness readiness
 	origin    time.Duration // when the fault phase began. From then on, setup.Span is the time at which it ends
@@ -340,13 +335,25 @@ type run struct {
 	longestValue int            // that the plan makes clients write
 	steady       *faults.Steady // of the plan, or nil
 
-	review  review  // of its violation, or nil
-	excused excuses // that its checks have used
+	judging
+}
 
-	checked        bool   // Setup.Check has been called
-	checkIsExcused bool   // it has returned violations, and the run has passed over them
-	catchingUp     bool   // the clients have finished, and the run waits for Setup.CatchUp
-	gaveUp         string // why it was ended early, without a verdict
+// judging is the state of the end of a run.
+type judging struct {
+	review         review  // of its violation, or nil
+	excused        excuses // that its checks have used
+	checked        bool    // Setup.Check has been called
+	checkIsExcused bool    // it has returned violations, and the run has passed over them
+	catchingUp     bool    // the clients have finished, and the run waits for Setup.CatchUp
+	gaveUp         string  // why it was ended early, without a verdict
+}
+
+// healing is the state of the end of the faults.
+type healing struct {
+	core       []sim.NodeID   // the servers that were healed
+	groups     [][]sim.NodeID // as [Setup.Groups] has last returned them
+	coreGrew   time.Duration  // when a change of those has last added servers to the core, or 0
+	restHealed time.Duration  // when the faults of the other servers ended too, or 0: see [run.healRest]
 }
 
 // delaysEnd returns when the last messages arrive that faults have delayed. They may be late, but not by hours.

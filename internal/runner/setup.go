@@ -46,14 +46,22 @@ type Setup struct {
 	Missing      func() string
 	CatchUp      []*Replicas
 
-	// See [Setup.SetFaults].
-	faulty  int
-	ownPlan faults.Plan
+	ownFaults
 
-	ready ReadyMade
+	sources
+}
 
+// sources says where the sizes of a setup come from.
+type sources struct {
+	ready     ReadyMade
 	stated    []string // see [Result.Stated]
 	spanIsSet bool     // by the test or by a parameter
+}
+
+// ownFaults are the arguments of [Setup.SetFaults].
+type ownFaults struct {
+	faulty  int
+	ownPlan faults.Plan
 }
 
 const (

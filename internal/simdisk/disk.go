@@ -26,22 +26,17 @@ type Disk struct {
 	onFailure  func(class string)   // see OnFailure
 	clock      func() time.Duration // may be nil
 
-	root       *Inode
-	inodes     uint64       // number of inodes so far
-	moves      int          // number of times that paths have changed
-	unsynced   []nameChange // changes of names that are not durable, in order
-	changes    int          // number of changes of metadata so far
-	committed  int          // how many of them are durable
-	expected   int          // how many probably are: see expectCommit
-	inherited  int          // how many there were at the last kill
-	expiring   int          // how many there were at the last WriteBack
-	crashes    int          // number of crashes so far
-	operations int          // number of reads, writes, syncs and changes of names so far
-	opened     bool         // Open has been called
-	damaged    bool         // see Damaged
-	corrupt    bool         // see Corrupt
-	failures   int          // the sum of those of all inodes
-	lostSector bool         // a sector has become unreadable at some time
+	root   *Inode
+	inodes uint64 // number of inodes so far
+	moves  int    // number of times that paths have changed
+	journal
+	crashes    int  // number of crashes so far
+	operations int  // number of reads, writes, syncs and changes of names so far
+	opened     bool // Open has been called
+	damaged    bool // see Damaged
+	corrupt    bool // see Corrupt
+	failures   int  // the sum of those of all inodes
+	lostSector bool // a sector has become unreadable at some time
 	subjects   map[string]*subject
 	order      *uint64 // see Order; nil until it is drawn
 	used       Space
@@ -52,6 +47,16 @@ type Disk struct {
 	collected time.Duration // when all mapped files were last compared
 	accessed  bool          // a file was read, written or mapped
 	overdrawn bool          // see Overdrawn
+}
+
+// A journal orders the changes of metadata.
+type journal struct {
+	unsynced  []nameChange // changes of names that are not durable, in order
+	changes   int          // number of changes of metadata so far
+	committed int          // how many of them are durable
+	expected  int          // how many probably are: see expectCommit
+	inherited int          // how many there were at the last kill
+	expiring  int          // how many there were at the last WriteBack
 }
 
 // New returns an empty disk. The keys of its choices contain owner, for example

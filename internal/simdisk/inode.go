@@ -47,17 +47,22 @@ type Inode struct {
 	changedAt int           // what a full sync commits: up to the last change of the inode
 	stamped   time.Duration // when a write last changed its time of modification
 
+	failedSyncs
+
+	emptied  bool   // it was truncated to nothing since it was last closed
+	pinned   bool   // see [Inode]
+	portable bool   // a [storage.Disk] has created it, which promises no more than POSIX
+	extended string // see [Inode]
+}
+
+// failedSyncs is what syncs that have failed leave behind in a file.
+type failedSyncs struct {
 	failed     bool                 // a sync has failed since the last crash
 	failedAt   time.Duration        // when the last one did
 	failures   int                  // number of syncs that have failed
 	suspect    extents              // includes the pages whose sync has failed, and that were not written since
 	unreadable extents              // evicted pages whose first write failed, for which some kernels report an error
 	stale      map[int][]staleBytes // by page: what the disk has instead of dropped writes that are not pending
-
-	emptied  bool   // it was truncated to nothing since it was last closed
-	pinned   bool   // see [Inode]
-	portable bool   // a [storage.Disk] has created it, which promises no more than POSIX
-	extended string // see [Inode]
 }
 
 // Attributes are what a file has beside its contents. A disk only keeps them. They

@@ -16,7 +16,8 @@ func (d *Disk) AfterCrash() *Disk {
 	other := &Disk{
 		source: choice.Zero{}, owner: d.owner, host: instant{}, subjects: make(map[string]*subject),
 		conditions: storage.Conditions{Lose: choice.Always}, clock: func() time.Duration { return now },
-		inodes: d.inodes, changes: d.changes, committed: d.committed, expected: d.expected, crashes: d.crashes,
+		inodes: d.inodes, crashes: d.crashes,
+		journal: journal{changes: d.changes, committed: d.committed, expected: d.expected},
 	}
 	c := cloner{other, make(map[*Inode]*Inode)}
 	other.root = c.inode(d.root)

@@ -81,7 +81,11 @@ type Node struct {
 	// Volatile state on candidates.
 	votes tally.Set // or pre-votes
 
-	// Volatile state on leaders.
+	leaderState
+}
+
+// leaderState is the volatile state on leaders.
+type leaderState struct {
 	progress       []*progress // by server; nil for those that are not sent the log
 	responded      tally.Set   // servers that have answered since the last quorum check
 	quorumCheck    time.Duration

@@ -36,10 +36,7 @@ type session struct {
 	streamed int          // how much of the backend's incomplete message has been added to out
 	tcp      pgserver.TCP // as applied to conn
 
-	startup *pgwire.Startup
-	login   *pgwire.Login
-	number  int    // from 1, when it has begun
-	key     []byte // with which its client cancels a request
+	handshake
 
 	backend  *pgserver.Backend
 	pending  int  // requests that ReadyForQuery will answer
@@ -54,11 +51,28 @@ type session struct {
 	slowed   bool              // a fault has chosen that time
 	timeouts [pgserver.Timeouts]timeout
 
-	// These are about its current commit.
+	currentCommit
+
+	sessionNotes
+}
+
+// A handshake is the beginning of a session.
+type handshake struct {
+	startup *pgwire.Startup
+	login   *pgwire.Login
+	number  int    // from 1, when it has begun
+	key     []byte // with which its client cancels a request
+}
+
+// currentCommit is the state of the commit that a session is making.
+type currentCommit struct {
 	losing       *commitLoss // its connection is reset when it has committed
 	asynchronous bool        // a crash can take it back
 	written      bool        // the disk has it, though the backend still waits for that news
+}
 
+// sessionNotes is what a recorded run keeps of a session.
+type sessionNotes struct {
 	transcript  *pgwire.Transcript // nil unless the run is recorded
 	transaction *host.Transaction  // nil between two
 	waitedFor   string             // as last noted

@@ -53,12 +53,7 @@ type slot struct {
 	advisory  uint32 // which has used advisory locks
 	standby   uint32 // its session is one of a hot standby
 
-	holding        uint32 // it stays in a state for which [State.Held] is true
-	holds          uint32 // how often it has come into one
-	holdStatements uint32 // how many
-	holdRow        uint32 // which, from 1
-	abandons       uint32 // it may be interrupted when it leaves the state Commits
-	asynchronous   uint32 // in that state: the commit does not wait for the disk
+	slotHolds
 
 	commits, prepares uint32 // of transactions that have written
 	wrote             uint32
@@ -69,6 +64,16 @@ type slot struct {
 	wait        [32]byte  // the name of its wait event
 	query       [200]byte // the beginning of its statement
 	unsimulated [64]byte  // the last thing that it has used of the real computer
+}
+
+// slotHolds is the part of a slot with which the test holds a backend at a statement or a commit.
+type slotHolds struct {
+	holding        uint32 // it stays in a state for which [State.Held] is true
+	holds          uint32 // how often it has come into one
+	holdStatements uint32 // how many
+	holdRow        uint32 // which, from 1
+	abandons       uint32 // it may be interrupted when it leaves the state Commits
+	asynchronous   uint32 // in that state: the commit does not wait for the disk
 }
 
 // Timeouts is the number of kinds of timeout that a backend has.

@@ -48,21 +48,31 @@ type Report struct {
 
 	Idle time.Duration // for how long a fleet has had no worker for the hunt
 
-	ignore       *regexp.Regexp
-	plan         faults.Plan // that the hunt was given
-	entries      []string    // the same as text
-	earlier      judge.Basis // of the runs before the hunt was resumed
-	covered      judge.Tally // by those runs
-	general      bool        // as in [judge.Facts]
-	costs        judge.Costs
-	held         samples // see [Hunt.Repeat]
-	realCode     bool    // its runs have had machines or programs
-	before       uint64  // those of Runs that others had made before this hunt joined them
+	ignore   *regexp.Regexp
+	plan     faults.Plan // that the hunt was given
+	entries  []string    // the same as text
+	earlier  judge.Basis // of the runs before the hunt was resumed
+	covered  judge.Tally // by those runs
+	general  bool        // as in [judge.Facts]
+	costs    judge.Costs
+	held     samples // see [Hunt.Repeat]
+	realCode bool    // its runs have had machines or programs
+	before   uint64  // those of Runs that others had made before this hunt joined them
+	period
+	repeated *executor.Outcome // of the first failure, if that has been repeated
+	doubts
+}
+
+// doubts are the reasons for which the verdict of a hunt may be unknown.
+type doubts struct {
+	undecided reason.Reason // of the first run whose verdict is unknown
+	doubt     reason.Reason // see Doubt
+}
+
+// A period says when a hunt has run.
+type period struct {
 	began, ended time.Time
-	firstEnded   time.Time         // of its own runs; zero in a fleet
-	repeated     *executor.Outcome // of the first failure, if that has been repeated
-	undecided    reason.Reason     // of the first run whose verdict is unknown
-	doubt        reason.Reason     // see Doubt
+	firstEnded   time.Time // of its own runs; zero in a fleet
 }
 
 // maxMessages is the number of failures whose whole messages are kept. Further ones keep what tells bugs apart.
@@ -75,7 +85,7 @@ func newReport(h Hunt) *Report {
 	return &Report{
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
 		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
-		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), began: time.Now(),
+		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), period: period{began: time.Now()},
 		general: h.general(),
 	}
 }

@@ -51,11 +51,15 @@ type Search struct {
 	changing sync.Mutex // held by the one process whose test changes files that all share
 	sources  sources
 
-	failing   sync.Mutex
-	unsettled map[*Test]string // the names of tests that have failed, and are not yet counted in failures
-	found     []Finding        // see Progress
-	kept      []string         // the temporary directories of failed runs
+	standing
+}
 
+// standing is how far a search has come.
+type standing struct {
+	failing                     sync.Mutex
+	unsettled                   map[*Test]string // the names of tests that have failed, and are not yet counted in failures
+	found                       []Finding        // see Progress
+	kept                        []string         // the temporary directories of failed runs
 	tests, done, failures, runs atomic.Int64
 	attempts                    atomic.Int64 // the processes of [testSearch.attempt] that have ended
 	realTime                    atomic.Bool

@@ -151,7 +151,7 @@ func lostUpdate(t *testing.T) (*testSearch, *result) {
 
 // failingRun returns the search of a test, and a recorded run of it that fails with at least some choices.
 func failingRun(t *testing.T, b *Binary, name string, bubble Bubble, choices int) (*testSearch, *result) {
-	s := &Search{Binary: b, Workers: 1, slots: make(chan struct{}, 1), unsettled: make(map[*Test]string)}
+	s := &Search{Binary: b, Workers: 1, slots: make(chan struct{}, 1), standing: standing{unsettled: make(map[*Test]string)}}
 	base := Schedule{Bubble: bubble, start: usualStart(), limit: leastWork, timeout: defaultTimeout}
 	search := &testSearch{Search: s, Test: &Test{Name: name}, base: base}
 	for seed := range uint64(200) {
