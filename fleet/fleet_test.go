@@ -19,6 +19,7 @@ import (
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -131,7 +132,7 @@ func TestKilledWorkersAndServer(t *testing.T) {
 	listener.Close()
 	server := start(t, "server", address, dir)
 	h := explore.Hunt{
-		Scenario: bundled.Paxos(), Config: scenarios.Config{Mistake: "paxos.acceptKeepsPromise"}, From: 5000, Seeds: 10_000, KeepGoing: true,
+		Scenario: bundled.Paxos(), Config: runner.Config{Mistake: "paxos.acceptKeepsPromise"}, From: 5000, Seeds: 10_000, KeepGoing: true,
 	}
 	if testing.Short() { // for the race detector, with which this hunt still lasts long enough for the kills
 		h.Seeds /= 5
@@ -185,7 +186,7 @@ func TestFindings(t *testing.T) {
 	fleet := embedded(t)
 	w := &explore.Worker{Scenarios: bundled.All(), Log: t.Logf}
 	hunt := func(from uint64) *store.Finding {
-		h := explore.Hunt{Scenario: bundled.CRDT(), Config: scenarios.Config{Mistake: "crdt.mergeNotCommutative"}, From: from, Seeds: 4}
+		h := explore.Hunt{Scenario: bundled.CRDT(), Config: runner.Config{Mistake: "crdt.mergeNotCommutative"}, From: from, Seeds: 4}
 		alone := h
 		alone.KeepGoing = true
 		got, err := fleet.Run(t.Context(), h, w)

@@ -29,7 +29,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/cli"
-	"seedbed.example/internal/runner"
+	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -126,11 +126,11 @@ func init() { roles["command"] = storeCommand }
 // storeCommand is the command of a user who has one scenario: clients use a register in a program that crashes.
 func storeCommand(string) {
 	isWorker := os.Args[1] == "work"
-	cli.Main(runner.New("store", func(w *sim.World) runner.Setup {
+	cli.Main(scenarios.New("store", func(w *sim.World) scenarios.Setup {
 		w.Program("store", sim.Command{Dir: "../sim/machinetest", Package: "./testdata/program", Args: []string{"serve"}})
-		linearizable := runner.Linearizable(w, "register")
-		return runner.Setup{
-			Workload: runner.Workload{Store: func(p *sim.Process) runner.Store { return lineClient{p} }},
+		linearizable := scenarios.Linearizable(w, "register")
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return lineClient{p} }},
 			Faults:   "crash",
 			Check: func() (checkers.Verdict, []checkers.Violation) {
 				if isWorker {

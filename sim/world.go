@@ -131,6 +131,9 @@ func (w *World) Node(id NodeID) Node {
 // Finished reports whether the function of a process has returned.
 func (w *World) Finished(id NodeID) bool { return w.engine().Finished(id) }
 
+// ClientsFinished reports whether the functions of all clients have returned.
+func (w *World) ClientsFinished() bool { return w.engine().ClientsFinished() }
+
 // Waiting describes what a process is blocked in, such as "Call to node 2". It
 // returns "" if the process has finished or is down. For a server of [World.Program], it describes the goroutines that
 // wait for a mutex.

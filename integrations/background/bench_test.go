@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 )
 
@@ -18,8 +19,8 @@ import (
 func BenchmarkSearches(b *testing.B) {
 	for _, s := range services {
 		b.Run(s.name, func(b *testing.B) {
-			correct := scenarios.New(s.name, s.built(false))
-			_, err := executor.Run(b.Context(), correct, scenarios.Config{}) // builds the program
+			correct := scenarios.New(s.name, s.built(false)).Inner()
+			_, err := executor.Run(b.Context(), correct, runner.Config{}) // builds the program
 			if err != nil {
 				b.Fatal(err)
 			}
@@ -44,8 +45,8 @@ func cpuTimeOf(f func()) time.Duration {
 	return plainpostgres.CPUTime() - before
 }
 
-func pass(b *testing.B, s *scenarios.Scenario, seed uint64) {
-	config := scenarios.Config{Seed: seed, Mixed: true}
+func pass(b *testing.B, s *runner.Scenario, seed uint64) {
+	config := runner.Config{Seed: seed, Mixed: true}
 	r, err := executor.Run(b.Context(), s, config)
 	if err != nil {
 		b.Fatal(err)
@@ -63,7 +64,7 @@ func fail(b *testing.B, s service) {
 		b.Log("the bug is not found")
 		return
 	}
-	scenario := scenarios.New(s.name, s.built(true))
+	scenario := scenarios.New(s.name, s.built(true)).Inner()
 	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Workers: 1, Search: seeds}}
 	failure, err := how.Run(b.Context(), triage.Failure{Config: report.Failures[0].Config(), AfterRuns: report.Runs})
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -67,7 +68,7 @@ func hunt(t testing.TB, s service) *explore.Report {
 	t.Helper()
 	defer executor.KeepProcesses()()
 	report, err := explore.Hunt{
-		Scenario: scenarios.New(s.name, s.built(true)), Config: scenarios.Config{Mixed: true}, Seeds: seeds, Workers: 1,
+		Scenario: scenarios.New(s.name, s.built(true)).Inner(), Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1,
 	}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -47,11 +48,11 @@ func TestCheckout(t *testing.T) { released.Run(t, 12, checkout, staysPending) }
 func TestFailuresRemain(t *testing.T) { released.KnownFailures(t, checkout, "dbos-*") }
 
 // failing is a run with eight faults that shows the finding.
-var failing = scenarios.Config{Seed: 35, Mixed: true}
+var failing = runner.Config{Seed: 35, Mixed: true}
 
 // The time of a test may run out while its failure is shrunk.
 func TestReportOfAnUnfinishedShrink(t *testing.T) {
-	scenario := scenarios.New(t.Name(), checkout)
+	scenario := scenarios.New(t.Name(), checkout).Inner()
 	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Runs: 5}, Path: triage.In(t.TempDir())}
 	failure, err := how.Run(t.Context(), triage.Failure{Config: failing})
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -29,10 +30,10 @@ func TestAssertionsAreReported(t *testing.T) {
 		setup := withKeys(w, cluster, scenarios.Setup{Faults: "calm", Span: 30 * second})
 		setup.Check = nil
 		return setup
-	})
+	}).Inner()
 	const seeds = 20
 	for seed := range uint64(seeds) {
-		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed})
+		result, err := executor.Run(t.Context(), scenario, runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

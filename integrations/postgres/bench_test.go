@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
@@ -55,7 +56,7 @@ func measure(b *testing.B, run func()) {
 
 func BenchmarkRun(b *testing.B) {
 	simulated := func(schema string) func(*testing.B) {
-		scenario := scenarios.New("load", func(w *sim.World) scenarios.Setup {
+		scenario := newScenario("load", func(w *sim.World) scenarios.Setup {
 			postgres.Add(w, bankURL, postgres.Options{Schema: schema})
 			w.Go("client", func(p *sim.Process) { p.Run(func() { load("postgres://bank:secret@postgres/bank?sslmode=prefer") }) })
 			return scenarios.Setup{Faults: "calm"}
@@ -64,7 +65,7 @@ func BenchmarkRun(b *testing.B) {
 			var seed uint64
 			measure(b, func() {
 				seed++
-				if r := must(scenario.Run(context.Background(), scenarios.Config{Seed: seed})); r.Verdict != checkers.Holds {
+				if r := must(scenario.Run(context.Background(), runner.Config{Seed: seed})); r.Verdict != checkers.Holds {
 					b.Fatal(r.Reason, r.Violations)
 				}
 			})
@@ -74,13 +75,13 @@ func BenchmarkRun(b *testing.B) {
 	b.Run("own server", simulated(bankSchema+"alter role bank connection limit 1000"))
 	// The sessions of a migration are ordinary ones, with a new backend each, on a Unix socket and without a password.
 	b.Run("without simulation", func(b *testing.B) {
-		_, err := scenarios.New(b.Name(), func(w *sim.World) scenarios.Setup {
+		_, err := newScenario(b.Name(), func(w *sim.World) scenarios.Setup {
 			postgres.Add(w, bankURL, postgres.Options{Schema: bankSchema, Migrate: func(url string) error {
 				measure(b, func() { load(url) })
 				return nil
 			}})
 			return scenarios.Setup{Faults: "calm"}
-		}).Run(context.Background(), scenarios.Config{})
+		}).Run(context.Background(), runner.Config{})
 		if err != nil {
 			b.Fatal(err)
 		}

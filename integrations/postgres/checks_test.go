@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -56,7 +57,7 @@ func TestNever(t *testing.T) {
 		"select k from t where v < -2":                         "holds",
 		"select k from t where w < 0":                          `unknown Never("a negative value") fails: ERROR: column "w"`,
 	} {
-		_, result, err := client(query).once(t, scenarios.Config{})
+		_, result, err := client(query).once(t, runner.Config{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -81,7 +82,7 @@ func TestNeverMissesNoCommit(t *testing.T) {
 				s.do(connect(), statements[0])
 				s.do(connect(), statements[1])
 			})
-		}}.with(options).once(t, scenarios.Config{})
+		}}.with(options).once(t, runner.Config{})
 		if err != nil || result.Verdict != checkers.Violated {
 			t.Errorf("%v: got %v, %+v", statements, err, result)
 		}
@@ -100,7 +101,7 @@ func TestClientsThatCannotLogIn(t *testing.T) {
 					failed = err != nil
 				})
 			}
-		}}.once(t, scenarios.Config{})
+		}}.once(t, runner.Config{})
 		if err != nil || result.Verdict != checkers.Unknown || !strings.Contains(result.Reason, want) {
 			t.Errorf("%s: got %v, %+v", url, err, result)
 		}
@@ -109,10 +110,10 @@ func TestClientsThatCannotLogIn(t *testing.T) {
 
 // firstFailure returns the explanation of the first seed that fails.
 func firstFailure(t *testing.T, b bank) string {
-	scenario := scenarios.New("bank", b.world())
+	scenario := newScenario("bank", b.world())
 	for seed := range uint64(40) {
-		if must(scenario.Run(t.Context(), scenarios.Config{Seed: seed})).Verdict == checkers.Violated {
-			return explain.Run(must(scenario.Run(t.Context(), scenarios.Config{Seed: seed, Record: true}))).String()
+		if must(scenario.Run(t.Context(), runner.Config{Seed: seed})).Verdict == checkers.Violated {
+			return explain.Run(must(scenario.Run(t.Context(), runner.Config{Seed: seed, Record: true}))).String()
 		}
 	}
 	t.Fatal("no seed fails")
@@ -130,7 +131,7 @@ func TestRetryIsExplained(t *testing.T) {
 }
 
 func TestAbandonedTransactionIsExplained(t *testing.T) {
-	scenario := scenarios.New("abandoned", func(w *sim.World) scenarios.Setup {
+	scenario := newScenario("abandoned", func(w *sim.World) scenarios.Setup {
 		postgres.Add(w, scriptURL, shop)
 		w.Machine("api", func() {
 			must(connect().Exec(ctx, "begin; update t set v = 1"))
@@ -149,7 +150,7 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 		return scenarios.Setup{Core: 2}
 	})
 	plan := faults.Plan{{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{2}}}}
-	result := must(scenario.Run(t.Context(), scenarios.Config{Plan: plan, Record: true}))
+	result := must(scenario.Run(t.Context(), runner.Config{Plan: plan, Record: true}))
 	if len(result.Violations) == 0 {
 		t.Fatalf("%s %s, want a violation", result.Verdict, result.Reason)
 	}
@@ -162,7 +163,7 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 func TestDoctorNamesTheStatement(t *testing.T) {
 	const sql = "select n, case n when 9 then pg_read_file('/proc/sys/kernel/random/uuid') end from generate_series(1, 9) n"
 	examine := func(sql string) *doctor.Finding {
-		scenario := scenarios.New("doctor", func(w *sim.World) scenarios.Setup {
+		scenario := newScenario("doctor", func(w *sim.World) scenarios.Setup {
 			postgres.Add(w, scriptURL, shop)
 			w.Go("client", func(p *sim.Process) { p.Run(func() { must(connect().Exec(ctx, sql)) }) })
 			return scenarios.Setup{Faults: "calm"}

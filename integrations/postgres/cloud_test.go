@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -17,13 +18,13 @@ import (
 func scriptOnServer(t *testing.T, plan faults.Plan, f func(s *script)) string {
 	t.Helper()
 	var s *script
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		s = &script{w: w, db: postgres.Add(w, scriptURL, shop)}
 		w.Machine("api", func() { f(s) })
 		w.Go("observer", func(p *sim.Process) { p.Sleep(3 * time.Hour) })
 		return scenarios.Setup{Bound: 4 * time.Hour}
 	})
-	result := must(scenario.Run(t.Context(), scenarios.Config{Plan: plan}))
+	result := must(scenario.Run(t.Context(), runner.Config{Plan: plan}))
 	if len(result.Violations) > 0 {
 		t.Fatal(result.Violations)
 	}

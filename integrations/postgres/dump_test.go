@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
 )
 
 func TestDumpHasWhatWasCommitted(t *testing.T) {
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		postgres.Add(w, scriptURL, shop)
 		w.Go("client", func(p *sim.Process) {
 			p.Run(func() {
@@ -23,7 +24,7 @@ func TestDumpHasWhatWasCommitted(t *testing.T) {
 		})
 		return scenarios.Setup{Faults: "calm"}
 	})
-	result, dir := must(scenario.Run(t.Context(), scenarios.Config{})), t.TempDir()
+	result, dir := must(scenario.Run(t.Context(), runner.Config{})), t.TempDir()
 	if err := triage.WriteDisks(t.Context(), scenario, result, dir); err != nil {
 		t.Fatal(err)
 	}

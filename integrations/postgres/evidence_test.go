@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -29,7 +30,7 @@ func TestNeverHoldsOnlyByWhatItHasChecked(t *testing.T) {
 		{sql: insert, parameters: "?sslmode=require", want: "unknown sslmode=disable"},
 		{sql: insert, plan: crash, want: "violated an order has no message"},
 	} {
-		s := scenarios.New("orders", func(w *sim.World) scenarios.Setup {
+		s := newScenario("orders", func(w *sim.World) scenarios.Setup {
 			const schema = "create table orders (id int); create unlogged table outbox (id int)"
 			db := postgres.Add(w, scriptURL, postgres.Options{Schema: schema})
 			db.Never("an order has no message", "select id from orders except select id from outbox")
@@ -45,7 +46,7 @@ func TestNeverHoldsOnlyByWhatItHasChecked(t *testing.T) {
 			})
 			return scenarios.Setup{Faults: "calm"}
 		})
-		result := must(s.Run(t.Context(), scenarios.Config{Plan: c.plan}))
+		result := must(s.Run(t.Context(), runner.Config{Plan: c.plan}))
 		judge.Alone(result)
 		got := fmt.Sprint(result.Verdict, result.Reason, result.Violations, judge.FactsOf(result).Basis.Evidence.Summary())
 		verdict, message, _ := strings.Cut(c.want, " ")
@@ -56,7 +57,7 @@ func TestNeverHoldsOnlyByWhatItHasChecked(t *testing.T) {
 func TestClosuresOfOneFunctionMigrateTheirOwnDatabases(t *testing.T) {
 	var migrated []int
 	for version := range 2 {
-		s := scenarios.New("versions", func(w *sim.World) scenarios.Setup {
+		s := newScenario("versions", func(w *sim.World) scenarios.Setup {
 			postgres.Add(w, scriptURL, postgres.Options{Migrate: func(string) error {
 				migrated = append(migrated, version)
 				return nil
@@ -64,7 +65,7 @@ func TestClosuresOfOneFunctionMigrateTheirOwnDatabases(t *testing.T) {
 			return scenarios.Setup{Faults: "calm"}
 		})
 		for seed := range uint64(2) {
-			must(s.Run(t.Context(), scenarios.Config{Seed: seed}))
+			must(s.Run(t.Context(), runner.Config{Seed: seed}))
 		}
 	}
 	if !slices.Equal(migrated, []int{0, 1}) {

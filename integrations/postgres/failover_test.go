@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -29,9 +30,9 @@ func failover(old string) faults.Entry {
 func sleepUntil(second int) { time.Sleep(time.Until(time.Date(2020, 1, 1, 0, 0, second, 0, time.UTC))) }
 
 // onServer runs a script on a server, whose connections get no help, unlike those of a client of the test.
-func onServer(t *testing.T, options postgres.Options, config scenarios.Config, f func(*script)) (lines []string) {
+func onServer(t *testing.T, options postgres.Options, config runner.Config, f func(*script)) (lines []string) {
 	t.Helper()
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		lines = nil
 		s := &script{db: postgres.Add(w, scriptURL, options)}
 		w.Machine("service", func() {
@@ -182,7 +183,7 @@ func TestFailoverIsThatOfARealPair(t *testing.T) {
 
 	const url = scriptURL + "?sslmode=disable"
 	options := postgres.Options{Schema: stageSchema + "-- own", Settings: map[string]string{"max_prepared_transactions": "2"}}
-	simulated := onServer(t, options, scenarios.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
+	simulated := onServer(t, options, runner.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
 		switchOver(s, url, func() { sleepUntil(11) }, func() string {
 			sleepUntil(21)
 			return url
@@ -198,7 +199,7 @@ func TestFailoverIsThatOfARealPair(t *testing.T) {
 }
 
 func TestSilentFailover(t *testing.T) {
-	lines := onServer(t, shop, scenarios.Config{Plan: faults.Plan{failover("silent")}}, func(s *script) {
+	lines := onServer(t, shop, runner.Config{Plan: faults.Plan{failover("silent")}}, func(s *script) {
 		holder, listener := connect(), connect()
 		s.do(listener, "listen news")
 		s.do(holder, "select from pg_advisory_lock(1); begin; update t set v = 9 where k = 2")
@@ -226,7 +227,7 @@ func TestCommitDuringFailover(t *testing.T) {
 	for old, want := range map[string]string{"readonly": "map[[true [1]]:{}]", "silent": "map[[false [0]]:{} [false [1]]:{}]"} {
 		outcomes := make(map[string]struct{})
 		for seed := range uint64(6) {
-			lines := onServer(t, shop, scenarios.Config{Seed: seed, Plan: faults.Plan{slowly, failover(old)}}, func(s *script) {
+			lines := onServer(t, shop, runner.Config{Seed: seed, Plan: faults.Plan{slowly, failover(old)}}, func(s *script) {
 				c := connect()
 				s.do(c, "begin; update t set v = 1")
 				sleepUntil(9)
@@ -245,7 +246,7 @@ func TestCommitDuringFailover(t *testing.T) {
 
 func TestStaticAddressFollowsThePrimary(t *testing.T) {
 	const url = "postgres://app:s3cret@10.0.0.1:6543/shop"
-	lines := onServer(t, shop, scenarios.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
+	lines := onServer(t, shop, runner.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
 		sleepUntil(11)
 		c := must(pgx.Connect(ctx, url))
 		s.ask(c, "show in_hot_standby")
@@ -262,7 +263,7 @@ func TestFailoverOfAServerThatDoesNotRun(t *testing.T) {
 		for _, other := range append(others, failover("silent").Fault) {
 			for _, length := range []time.Duration{10 * time.Second, 20 * time.Second} {
 				plan := faults.Plan{{At: 5 * time.Second, For: length, Fault: other}, failover(old)}
-				lines := onServer(t, shop, scenarios.Config{Plan: plan}, func(s *script) {
+				lines := onServer(t, shop, runner.Config{Plan: plan}, func(s *script) {
 					s.do(connect(), "update t set v = 1; commit; begin; update t set v = 7")
 					sleepUntil(26)
 					s.do(connect(), "update t set v = v + 1 returning v")
@@ -277,7 +278,7 @@ func TestFailoverOfAServerThatDoesNotRun(t *testing.T) {
 
 func TestStandbyDoesNotFillThePrimary(t *testing.T) {
 	options := postgres.Options{Settings: map[string]string{"max_connections": "1"}}
-	lines := onServer(t, options, scenarios.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
+	lines := onServer(t, options, runner.Config{Plan: faults.Plan{failover("readonly")}}, func(s *script) {
 		for _, second := range []int{11, 21} {
 			sleepUntil(second)
 			s.do(connect(), "select pg_is_in_recovery()")

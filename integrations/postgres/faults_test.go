@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -227,7 +228,7 @@ func TestSlowStatementsDeadlockBetweenTwoRows(t *testing.T) {
 		wait()
 	}).under(faults.Entry{Fault: faults.DBSlow{Node: 1, Rate: choice.Always, By: faults.Duration(time.Second)}})
 	for seed := range uint64(30) {
-		lines, result, err := p.once(t, scenarios.Config{Seed: seed, Record: true})
+		lines, result, err := p.once(t, runner.Config{Seed: seed, Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -240,7 +241,7 @@ func TestSlowStatementsDeadlockBetweenTwoRows(t *testing.T) {
 }
 
 func TestReportSaysWhatACrashHasLost(t *testing.T) {
-	s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	s := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		db := postgres.Add(w, scriptURL, shop)
 		w.Go("client", func(p *sim.Process) {
 			p.Run(func() { must(connect().Exec(ctx, "set synchronous_commit = off; insert into log (k) values (1)")) })
@@ -251,7 +252,7 @@ func TestReportSaysWhatACrashHasLost(t *testing.T) {
 	})
 	plan := faults.Plan{{At: 100 * time.Millisecond, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
 	for seed := range uint64(20) {
-		result := must(s.Run(t.Context(), scenarios.Config{Seed: seed, Plan: plan, Record: true}))
+		result := must(s.Run(t.Context(), runner.Config{Seed: seed, Plan: plan, Record: true}))
 		if len(result.Violations) > 0 {
 			checkOrder(t, explain.Run(result).String(), "insert into log", "db crashes",
 				"has lost 1 commit that it had acknowledged, since synchronous_commit is off")
@@ -270,7 +271,7 @@ func TestCrashKeepsACommitThatSQLCannotTakeBack(t *testing.T) {
 		s.do(connect(), "select sum(v) from t")
 	}).with(options).under(faults.Entry{At: 20 * time.Millisecond, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}})
 	for seed := range uint64(4) {
-		lines, result, err := p.once(t, scenarios.Config{Seed: seed})
+		lines, result, err := p.once(t, runner.Config{Seed: seed})
 		if err != nil || lines != "[2]" || result.Reason != "" {
 			t.Errorf("seed %d: got %q, %v, %+v", seed, lines, err, result)
 		}

@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -40,10 +41,10 @@ func TestHermitage(t *testing.T) {
 		{pgx.RepeatableRead, isolation.SnapshotIsolation, []string{"G2-item", "G2"}},
 		{pgx.Serializable, isolation.Serializable, nil},
 	} {
-		scenario := scenarios.New("hermitage", func(w *sim.World) scenarios.Setup { return hermitageWorld(w, row.level) })
+		scenario := newScenario("hermitage", func(w *sim.World) scenarios.Setup { return hermitageWorld(w, row.level) })
 		found, outcomes := map[string][]checkers.Violation{}, map[history.Outcome]int{}
 		for seed := range uint64(seeds) {
-			result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+			result, err := scenario.Run(t.Context(), runner.Config{Seed: seed, Mixed: true})
 			if err != nil {
 				t.Fatal(err)
 			}

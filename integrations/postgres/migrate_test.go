@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -22,11 +23,11 @@ func migrating(mode, url string, needs ...string) sim.Command {
 }
 
 func TestProgramMigratesOnceForAllRuns(t *testing.T) {
-	benign := scenarios.Config{Choices: choice.Mode{Benign: true}} // which must not draw the migration's random numbers
+	benign := runner.Config{Choices: choice.Mode{Benign: true}} // which must not draw the migration's random numbers
 	for _, mode := range []string{"serves", "exits"} {
 		var seen string
 		attempts := 0
-		s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+		s := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 			attempts++
 			service := migrating(mode, scriptURL)
 			w.Program("service", service)
@@ -77,7 +78,7 @@ func TestProgramNeedsOtherServers(t *testing.T) {
 	}
 	for _, program := range all[:slow.Or(1, len(all))] {
 		var seen string
-		s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+		s := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 			redis.Add(w, "cache")
 			db := postgres.Add(w, scriptURL, postgres.Options{MigrateWith: program})
 			db.Never("a note", "select from notes")
@@ -99,7 +100,7 @@ func TestProgramNeedsOtherServers(t *testing.T) {
 		})
 		var hashes [2]sim.Hash
 		for i := range hashes {
-			result := must(s.Run(t.Context(), scenarios.Config{}))
+			result := must(s.Run(t.Context(), runner.Config{}))
 			hashes[i] = result.Hash
 			if result.Verdict != checkers.Holds || seen != "[[2019-12-31 4]] 0" || result.Hash != hashes[0] {
 				t.Errorf("%v: %s %v, with %s and the hashes %v", program.Args, result.Verdict, result.Violations, seen, hashes)
@@ -109,9 +110,9 @@ func TestProgramNeedsOtherServers(t *testing.T) {
 }
 
 func TestProgramNeedsAServerThatIsMissing(t *testing.T) {
-	_, err := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	_, err := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		postgres.Add(w, scriptURL, postgres.Options{MigrateWith: migrating("exits", scriptURL, "cache:6379")})
 		return scenarios.Setup{}
-	}).Run(t.Context(), scenarios.Config{})
+	}).Run(t.Context(), runner.Config{})
 	checkOrder(t, fmt.Sprint(err), "the program has failed", "The world has no server called cache")
 }

@@ -11,7 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/postgres"
 )
 
@@ -50,12 +50,12 @@ func TestRowsAndPlansDoNotDependOnEarlierSessions(t *testing.T) {
 		}
 	})
 	for _, seed := range slow.Or([]uint64{1, 5, 8, 17}, []uint64{1, 5, 8, 17, 30, 31, 32, 33, 34, 35, 36, 37, 38, 39}) {
-		a, ra, _ := p.with(postgres.Options{Schema: schema}).once(t, scenarios.Config{Seed: seed})
+		a, ra, _ := p.with(postgres.Options{Schema: schema}).once(t, runner.Config{Seed: seed})
 		own := play{client: func(s *script) {
 			needOwnServer(s.db)
 			p.client(s)
 		}}
-		b, rb, _ := own.with(postgres.Options{Schema: schema + "-- own"}).once(t, scenarios.Config{Seed: seed, Record: true})
+		b, rb, _ := own.with(postgres.Options{Schema: schema + "-- own"}).once(t, runner.Config{Seed: seed, Record: true})
 		if ra.Hash == rb.Hash && ra.Verdict == checkers.Holds {
 			continue
 		}

@@ -16,7 +16,7 @@ import (
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/simtest"
 )
 
@@ -25,13 +25,13 @@ func TestBank(t *testing.T) { simtest.Run(t, slow.Or[simtest.Seeds](30, 1000), b
 // Each process runs the seeds in another order, so that its server has another past. The hash has all that it sends.
 func TestOneHashInAllProcesses(t *testing.T) {
 	processes, seeds := slow.Or(2, 10), slow.Or(12, 100)
-	run := func(seed int, record bool) *scenarios.Result {
+	run := func(seed int, record bool) *runner.Result {
 		b := bank{}
 		if seed%4 == 3 {
 			b = bank{noLock: true, isolation: pgx.Serializable}
 		}
-		config := scenarios.Config{Seed: uint64(seed), Mixed: true, Record: record}
-		return must(scenarios.New("bank", b.world()).Run(t.Context(), config))
+		config := runner.Config{Seed: uint64(seed), Mixed: true, Record: record}
+		return must(newScenario("bank", b.world()).Run(t.Context(), config))
 	}
 	if order, err := strconv.ParseUint(os.Getenv(asChild), 10, 64); err == nil {
 		for _, seed := range rand.New(rand.NewPCG(order, 0)).Perm(seeds) {
@@ -71,8 +71,8 @@ func TestOneHashInAllProcesses(t *testing.T) {
 }
 
 func TestReplaySaysIfPostgresDiffers(t *testing.T) {
-	scenario := scenarios.New("bank", bank{}.world())
-	repro := store.NewRepro(must(scenario.Run(t.Context(), scenarios.Config{Seed: 1})))
+	scenario := newScenario("bank", bank{}.world())
+	repro := store.NewRepro(must(scenario.Run(t.Context(), runner.Config{Seed: 1})))
 	own := repro.Versions.Postgres
 	if !regexp.MustCompile(`^\d+\.\d+$`).MatchString(own) {
 		t.Fatalf("the repro has the version %q of PostgreSQL", own)

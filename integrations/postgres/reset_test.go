@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/postgres"
 )
 
@@ -60,7 +60,7 @@ func TestEachRunStartsFromTheSameDatabase(t *testing.T) {
 				seen = slices.Clone(s.lines)
 				must(c.Exec(ctx, change))
 			}).with(options)
-			if _, result, err := p.once(t, scenarios.Config{}); err != nil || len(result.Violations) > 0 || result.Reason != "" {
+			if _, result, err := p.once(t, runner.Config{}); err != nil || len(result.Violations) > 0 || result.Reason != "" {
 				t.Fatalf("%s: %v, %+v", change, err, result)
 			}
 			if got := fmt.Sprint(seen); first == "" {
@@ -75,10 +75,10 @@ func TestEachRunStartsFromTheSameDatabase(t *testing.T) {
 
 // Once a run of a process needs a server of its own, all later ones get one. Other processes don't know.
 func TestRunsAreTheSameOnAServerOfTheirOwn(t *testing.T) {
-	shared := scenarios.New("shared", bank{}.world())
-	own := scenarios.New("own", bank{own: true}.world())
+	shared := newScenario("shared", bank{}.world())
+	own := newScenario("own", bank{own: true}.world())
 	for seed := range uint64(6) {
-		config := scenarios.Config{Seed: seed, Mixed: true}
+		config := runner.Config{Seed: seed, Mixed: true}
 		a, b := must(shared.Run(t.Context(), config)), must(own.Run(t.Context(), config))
 		if a.Hash != b.Hash || a.Answered == 0 {
 			t.Errorf("seed %d has the hashes %v and %v, and %d answers", seed, a.Hash, b.Hash, a.Answered)

@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/sabotage"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
@@ -18,7 +19,7 @@ import (
 // A client inserts the numbers from 1, one each second, and makes a table after the first.
 func TestSabotagePutsBackEarlierRows(t *testing.T) {
 	var left string
-	s := scenarios.New("numbers", func(w *sim.World) scenarios.Setup {
+	s := newScenario("numbers", func(w *sim.World) scenarios.Setup {
 		db := postgres.Add(w, scriptURL, postgres.Options{Schema: "create table numbers (n int); insert into numbers values (0)"})
 		client := func(c *scenarios.Client) {
 			for i := range 4 {
@@ -37,7 +38,7 @@ func TestSabotagePutsBackEarlierRows(t *testing.T) {
 	})
 	ends := func(kind sabotage.Kind, seeds uint64) (all []string) {
 		for seed := range seeds {
-			must(executor.Executor{Scenario: s, Sabotage: kind}.Run(t.Context(), scenarios.Config{Seed: seed}))
+			must(executor.Executor{Scenario: s, Sabotage: kind}.Run(t.Context(), runner.Config{Seed: seed}))
 			all = append(all, left)
 		}
 		return all

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -91,12 +92,12 @@ type play struct {
 }
 
 // once runs it with a seed.
-func (p play) once(t *testing.T, config scenarios.Config) (lines string, result *scenarios.Result, err error) {
+func (p play) once(t *testing.T, config runner.Config) (lines string, result *runner.Result, err error) {
 	var s *script
 	if p.options == nil {
 		p.options = &shop
 	}
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		s = &script{w: w, db: postgres.Add(w, scriptURL, *p.options)}
 		w.Go("client", func(process *sim.Process) {
 			s.Process = process
@@ -112,14 +113,14 @@ func (p play) once(t *testing.T, config scenarios.Config) (lines string, result 
 }
 
 // want runs it several times. Each time it must see the same, in which … stands for any text within a line.
-func (p play) want(t *testing.T, lines ...string) *scenarios.Result {
+func (p play) want(t *testing.T, lines ...string) *runner.Result {
 	t.Helper()
 	want := strings.Join(lines, "\n")
 	pattern := regexp.MustCompile("^" + strings.ReplaceAll(regexp.QuoteMeta(want), "…", ".*") + "$")
 	var first string
-	var results []*scenarios.Result
+	var results []*runner.Result
 	for i := range 3 {
-		got, result, err := p.once(t, scenarios.Config{Seed: 1, Record: i == 0})
+		got, result, err := p.once(t, runner.Config{Seed: 1, Record: i == 0})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -151,7 +152,7 @@ func (p play) under(plan ...faults.Entry) play {
 }
 
 // checkTrace checks that the trace has lines with these texts, in this order.
-func checkTrace(t *testing.T, result *scenarios.Result, texts ...string) {
+func checkTrace(t *testing.T, result *runner.Result, texts ...string) {
 	t.Helper()
 	var notes strings.Builder
 	for _, e := range result.World.Trace().Events {
@@ -175,3 +176,8 @@ func checkOrder(t *testing.T, output string, texts ...string) {
 
 // needOwnServer makes this run have one, and all later runs with the same options.
 func needOwnServer(db *postgres.Database) { must(db.Query("select pg_backend_pid()")) }
+
+// newScenario returns a scenario whose results have the evidence and all else that reports are made of.
+func newScenario(id string, world func(*sim.World) scenarios.Setup) *runner.Scenario {
+	return scenarios.New(id, world).Inner()
+}

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
@@ -20,10 +21,10 @@ import (
 
 // add returns the error of a world with a database.
 func add(t *testing.T, url string, o postgres.Options) error {
-	_, err := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	_, err := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		postgres.Add(w, url, o)
 		return scenarios.Setup{Faults: "calm"}
-	}).Run(t.Context(), scenarios.Config{})
+	}).Run(t.Context(), runner.Config{})
 	return err
 }
 
@@ -102,7 +103,7 @@ func TestNothingIsLeftBehind(t *testing.T) {
 				s.beside(connect(), "update t set v = 2")
 			})
 			hold()
-		}}.once(t, scenarios.Config{})
+		}}.once(t, runner.Config{})
 		return
 	}
 	onMachine(func(s *script) { s.do(connect(), "select 1") }).want(t, "[1]")

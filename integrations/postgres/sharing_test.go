@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"
@@ -25,7 +26,7 @@ func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
 		_, result, err := onMachine(func(*script) {
 			attempts++
 			must(connect().Exec(ctx, sql))
-		}).with(options).once(t, scenarios.Config{})
+		}).with(options).once(t, runner.Config{})
 		if err != nil || len(result.Violations) > 0 {
 			t.Fatalf("%s: %v %v", sql, err, result.Violations)
 		}
@@ -84,13 +85,13 @@ func TestCatalogIsTheSameInEachRun(t *testing.T) {
 }
 
 func TestSummaryNamesWhatIsNotSimulated(t *testing.T) {
-	result := must(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	result := must(newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		postgres.Add(w, scriptURL, shop)
 		w.Go("client", func(p *sim.Process) {
 			p.Run(func() { must(connect().Exec(ctx, "select inet_client_addr()")) })
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Run(t.Context(), scenarios.Config{}))
+	}).Run(t.Context(), runner.Config{}))
 	shown := result.Evidence()
 	checkOrder(t, shown.Summary(), "1 run used inet_client_addr of PostgreSQL, which is not simulated")
 }
@@ -119,7 +120,7 @@ func TestSummarySaysWhyRunsNeedTheirOwnServer(t *testing.T) {
 			}
 			must(c.Exec(ctx, "insert into audit values (2)"))
 			must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/postgres"))
-		}).with(options).once(t, scenarios.Config{})
+		}).with(options).once(t, runner.Config{})
 		all.Add(new(must(result, err).Evidence()))
 	}
 	causes["reader"], causes["postgres"] = "a role with a connection limit", "a connection to another database"

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -14,7 +15,7 @@ import (
 
 func TestEndlessStatementIsUnknown(t *testing.T) {
 	_, result, err := onMachine(func(s *script) { s.do(connect(), "do $$ begin loop end loop; end $$") }).
-		once(t, scenarios.Config{})
+		once(t, runner.Config{})
 	if err != nil || result.Verdict != checkers.Unknown {
 		t.Fatalf("got %v and %+v, want unknown", err, result)
 	}
@@ -24,7 +25,7 @@ func TestEndlessStatementIsUnknown(t *testing.T) {
 
 // The program does not migrate in one transaction.
 func TestSweepBreaksAMigration(t *testing.T) {
-	s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	s := newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		w.Program("service", migrating("hurries", scriptURL))
 		postgres.Add(w, scriptURL, postgres.Options{})
 		return scenarios.Setup{}

@@ -12,7 +12,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -176,7 +178,7 @@ type simulatedOperator struct {
 }
 
 func inSimulation(t *testing.T, options postgres.Options, seed int, script func(*stage)) (outcome string) {
-	result := must(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	result := must(newScenario(t.Name(), func(w *sim.World) scenarios.Setup {
 		o := &simulatedOperator{world: w, id: postgres.Add(w, scriptURL, options).ID()}
 		w.Go("client", func(p *sim.Process) {
 			p.Run(func() {
@@ -195,7 +197,7 @@ func inSimulation(t *testing.T, options postgres.Options, seed int, script func(
 			}
 		})
 		return scenarios.Setup{Faults: "calm", Span: time.Minute}
-	}).Run(t.Context(), scenarios.Config{Seed: uint64(seed)}))
+	}).Run(t.Context(), runner.Config{Seed: uint64(seed)}))
 	if result.Verdict != checkers.Holds {
 		t.Fatalf("seed %d: %s %s %v", seed, result.Verdict, result.Reason, result.Violations)
 	}
@@ -208,9 +210,12 @@ func (o *simulatedOperator) outside(f func(), wait time.Duration) {
 	time.Sleep(wait)
 }
 
-func (o *simulatedOperator) database() host.Database { return o.world.Database(int(o.id)) }
-func (o *simulatedOperator) url() string             { return scriptURL }
-func (o *simulatedOperator) sometimes(func())        { time.Sleep(5 * time.Millisecond) }
+func (o *simulatedOperator) database() host.Database {
+	return host.Of((*engine.World)(o.world)).Database(int(o.id))
+}
+
+func (o *simulatedOperator) url() string      { return scriptURL }
+func (o *simulatedOperator) sometimes(func()) { time.Sleep(5 * time.Millisecond) }
 
 func (o *simulatedOperator) crash() {
 	o.outside(func() { o.world.Crash(o.id) }, time.Second)

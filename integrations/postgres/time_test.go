@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/scenarios"
+	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/postgres"
 )
@@ -95,7 +95,7 @@ func TestRandomNumbersFollowTheSeed(t *testing.T) {
 	p.want(t, "[…]", "[…]", "[…]", "[…]", "[…]", "[…]", "[…]", "[…]", "[…]", "[…]")
 	seen := make(map[string]bool)
 	for seed := range uint64(2) {
-		lines, _, err := p.once(t, scenarios.Config{Seed: seed})
+		lines, _, err := p.once(t, runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

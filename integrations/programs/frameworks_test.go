@@ -12,6 +12,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -35,7 +36,7 @@ func TestPanicsThatFrameworksRecover(t *testing.T) {
 					})
 				})
 				return scenarios.Setup{Faults: "calm"}
-			}).Run(t.Context(), scenarios.Config{})
+			}).Inner().Run(t.Context(), runner.Config{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -59,7 +60,7 @@ func TestExcusedAssertionHidesNoLaterFailure(t *testing.T) {
 			result, err := scenarios.New("asserts", func(w *sim.World) scenarios.Setup {
 				w.Program("store", sim.Command{Dir: dir, Package: ".", Args: []string{argument}})
 				return scenarios.Setup{Faults: "calm"}
-			}).Run(t.Context(), scenarios.Config{Plan: failingSyncs})
+			}).Inner().Run(t.Context(), runner.Config{Plan: failingSyncs})
 			if err != nil {
 				t.Fatal(err)
 			}

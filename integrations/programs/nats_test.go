@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
@@ -47,10 +48,10 @@ func TestNATSAssertions(t *testing.T) {
 		setup := natsWorld(w)
 		setup.Faults = "disk"
 		return setup
-	})
+	}).Inner()
 	excused := make(map[string]int)
 	for seed := range uint64(*diskSeeds) {
-		result, err := executor.Run(t.Context(), scenario, scenarios.Config{Seed: seed, Record: true})
+		result, err := executor.Run(t.Context(), scenario, runner.Config{Seed: seed, Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}

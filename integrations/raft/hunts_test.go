@@ -15,6 +15,7 @@ import (
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
@@ -32,14 +33,14 @@ func BenchmarkHunts(b *testing.B) {
 	s := scenarios.New("limits", func(w *sim.World) scenarios.Setup {
 		seen = &evidence{world: w}
 		return limitsWorld(w, seen)
-	})
+	}).Inner()
 	bugs, others := []string{heartbeatRace, staleLog, stuckPipeline}, regexp.MustCompile(known)
 	took, failures := make(map[string][]time.Duration), make(map[string]int)
 	runs := 0
 	for hunt := uint64(1); b.Loop(); hunt++ {
 		began, found := cpuTime(b), make(map[string]time.Duration)
 		for seed := hunt * 1_000_000; len(found) < len(bugs) && cpuTime(b)-began < limit; seed++ {
-			r, err := executor.Run(b.Context(), s, scenarios.Config{Seed: seed})
+			r, err := executor.Run(b.Context(), s, runner.Config{Seed: seed})
 			if err != nil {
 				b.Fatalf("seed %d: %v", seed, err)
 			}
@@ -82,11 +83,11 @@ func BenchmarkCallSites(b *testing.B) {
 	late := faults.Entry{At: 5*time.Second - 1, Fault: faults.Preempt{Nodes: []sim.NodeID{1, 2, 3}, By: 1e6}}
 	for _, kind := range []string{"machines", "programs"} {
 		b.Run(kind, func(b *testing.B) {
-			s := scenarios.New("raft", cluster{repair: true, programs: kind == "programs"}.world)
+			s := scenarios.New("raft", cluster{repair: true, programs: kind == "programs"}.world).Inner()
 			measure := func(from, to uint64, plan faults.Plan) time.Duration {
 				before, release := cpuTime(b), child.Keep()
 				for seed := from; seed < to; seed++ {
-					if _, err := s.Run(b.Context(), scenarios.Config{Seed: seed, Plan: plan}); err != nil {
+					if _, err := s.Run(b.Context(), runner.Config{Seed: seed, Plan: plan}); err != nil {
 						b.Fatal(err)
 					}
 				}

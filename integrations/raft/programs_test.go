@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -30,10 +32,10 @@ func BenchmarkPrograms(b *testing.B) {
 		b.Run(faults, func(b *testing.B) {
 			var used [2]time.Duration
 			measure := func(i int, seeds uint64) {
-				s := scenarios.New("raft", cluster{faults: faults, repair: true, programs: i == 1}.world)
+				s := scenarios.New("raft", cluster{faults: faults, repair: true, programs: i == 1}.world).Inner()
 				before, release := cpuTime(b), child.Keep()
 				for seed := range seeds {
-					if _, err := s.Run(b.Context(), scenarios.Config{Seed: seed}); err != nil {
+					if _, err := s.Run(b.Context(), runner.Config{Seed: seed}); err != nil {
 						b.Fatal(err)
 					}
 				}
@@ -101,18 +103,18 @@ func TestManyStarts(t *testing.T) {
 			}
 		}
 		return scenarios.Setup{Faults: "calm", Span: 3 * time.Second}
-	})
+	}).Inner()
 	others, _, _ := family(t) // an earlier search has started the shell that prints a node's last words
 	release := child.Keep()
 	defer release()
 	var used []uint64
 	firstDescriptors := 0
 	for seed, done := uint64(0), 0; done < starts; seed++ {
-		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed})
+		r, err := s.Run(t.Context(), runner.Config{Seed: seed})
 		if err != nil || len(r.Violations) > 0 {
 			t.Fatalf("seed %d: %v, %v", seed, r, err)
 		}
-		for _, n := range r.World.Children().Starts() {
+		for _, n := range host.Of(r.World).Children().Starts() {
 			done += n
 		}
 		if done >= (len(used)+1)*starts/looks {

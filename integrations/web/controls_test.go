@@ -22,7 +22,7 @@ func BenchmarkControls(b *testing.B) {
 	scenario := scenarios.New(s.host, func(w *sim.World) scenarios.Setup {
 		worlds++
 		return s.world(w)
-	})
+	}).Inner()
 	simulate(b, s, 0, func() {}) // which builds the program
 
 	type cost struct {

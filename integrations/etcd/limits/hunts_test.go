@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -25,10 +26,10 @@ func BenchmarkHunts(b *testing.B) {
 	const limit = 90 * time.Second
 	garbage.CollectRarely()
 	var seen *Evidence
-	s := scenarios.New("limits", world(&seen))
+	s := scenarios.New("limits", world(&seen)).Inner()
 	hunt := func(from uint64) time.Duration {
 		for seed, began := from, cpuTime(b); cpuTime(b)-began < limit; seed++ {
-			r, err := executor.Run(b.Context(), s, scenarios.Config{Seed: seed})
+			r, err := executor.Run(b.Context(), s, runner.Config{Seed: seed})
 			switch {
 			case err != nil:
 				b.Fatalf("seed %d: %v", seed, err)

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
@@ -18,7 +19,7 @@ import (
 	"seedbed.example/sim"
 )
 
-func bundled(t *testing.T, id string) *runner.Scenario {
+func scenarioOf(t *testing.T, id string) *runner.Scenario {
 	t.Helper()
 	s, err := bundled.Find(id)
 	if err != nil {
@@ -215,7 +216,7 @@ func TestChartsHaveScalesForAnyValues(t *testing.T) {
 		{Title: "nothing", Y: chart.Axis{Log: true}},
 	}}
 	config := runner.Config{Parameters: map[string]string{"operations": "2", "faults": "calm"}}
-	tab := openRun(t, runPage(t, bundled(t, "quorum"), config, section))
+	tab := openRun(t, runPage(t, scenarioOf(t, "quorum"), config, section))
 	tab.click("[data-tab=Charts]")
 	for i, want := range []string{"0 20 40 60 80 100", "0.1 1 10 100 1,000", "one other", "-10", "0.8 1", "1 10"} {
 		labels := fmt.Sprintf("[...all('.plot')[%d].querySelectorAll('text')].map(t => t.textContent).join(' ')", i)
@@ -230,7 +231,7 @@ func TestStatementsAreArrows(t *testing.T) {
 	scenario := runner.New("sql", func(w *sim.World) runner.Setup {
 		database := w.AddNode("database", func() sim.Node { return new(teller) })
 		w.Go("api", func(p *sim.Process) {
-			w.Note(int(database), int(p.ID()), host.SQL, "api (session 1): select 1")
+			(*engine.World)(w).Note(int(database), int(p.ID()), host.SQL, "api (session 1): select 1")
 		})
 		return runner.Setup{Faults: "calm"}
 	})
@@ -267,7 +268,7 @@ func TestRequestsAreArrows(t *testing.T) {
 
 func TestPageOfAHistoryIsDrawn(t *testing.T) {
 	config := runner.Config{Parameters: map[string]string{"operations": "6", "faults": "calm"}}
-	r, err := bundled(t, "quorum").Run(t.Context(), config)
+	r, err := scenarioOf(t, "quorum").Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -282,7 +283,7 @@ func TestPageOfAHistoryIsDrawn(t *testing.T) {
 // The page draws only what can be seen, so a long run is no slower than a short one.
 func TestPageOfALongRunDrawsLittle(t *testing.T) {
 	config := runner.Config{Seed: 1, Parameters: map[string]string{"operations": "10000", "span": "20s"}}
-	tab := openRun(t, runPage(t, bundled(t, "raft"), config))
+	tab := openRun(t, runPage(t, scenarioOf(t, "raft"), config))
 	tab.holds("viewer.run.events.length > 100000")
 	tab.value("all('.tools select')[0].focus()")
 	tab.keys(kb.ArrowDown + kb.ArrowDown)

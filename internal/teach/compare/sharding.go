@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	sharded "seedbed.example/protocols/partition"
@@ -127,7 +126,7 @@ func newShardedCluster(s Sharding, seed uint64, set Settings) *shardedCluster {
 			}
 		})
 	}
-	c.RunWhile(func() bool { return !(*engine.World)(c.World).ClientsFinished() || !c.coordinator.Settled() }, sim.MaxTime)
+	c.RunWhile(func() bool { return !c.ClientsFinished() || !c.coordinator.Settled() }, sim.MaxTime)
 	for _, id := range o.Servers {
 		c.Disk(id).SetConditions(storage.Conditions{SyncLatency: storage.Latency{Min: 2 * time.Millisecond, Extra: 4 * time.Millisecond}})
 	}
