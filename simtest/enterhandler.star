@@ -7,15 +7,22 @@ def stack():
 def is_engine(function):
     return any([function.startswith(ENGINE + package) for package in ["sim.", "scenarios", "protocols/", "internal/"]])
 
+def step():
+    dlv_command("step")
+    # Package sim wraps the user's function in one of its own.
+    for _ in range(3):
+        if stack()[0].startswith(ENGINE + "sim."):
+            dlv_command("step")
+
 def main():
     dlv_command("continue")
     functions = stack()
-    waits = [f for f in functions if f.startswith(ENGINE + "sim.(*Process).")]
+    waits = [f for f in functions if f.startswith((ENGINE + "internal/engine.(*Process).", ENGINE + "sim.(*Process)."))]
     if not waits:
         # A state machine has a handler, which is the next call.
         for _ in range(3):
             if is_engine(stack()[0]):
-                dlv_command("step")
+                step()
         # At the first line of a function, Delve may not be able to read its arguments yet.
         place = state().State.CurrentThread
         if not is_engine(stack()[0]) and read_file(place.File).split("\n")[place.Line - 1].strip().endswith("{"):

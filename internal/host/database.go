@@ -1,5 +1,3 @@
-//seedbed:allow the monitor is for other goroutines
-
 package host
 
 import (

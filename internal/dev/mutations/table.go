@@ -1,12 +1,13 @@
 package main
 
 const (
-	builtin  = "scenarios/builtin"
+	bundled  = "internal/bundled"
 	compare  = "internal/teach/compare"
 	explore  = "internal/search/explore"
 	executor = "internal/pipeline/executor"
 	judge    = "internal/pipeline/judge"
 	replayer = "internal/pipeline/replayer"
+	runner   = "internal/runner"
 	shrinker = "internal/pipeline/shrinker"
 	machines = "sim/machinetest"
 )
@@ -17,17 +18,17 @@ var table = []mutation{
 	{
 		"strikes-beyond-max-down", "sim/faults/strikes.go",
 		`if r.MaxDown == 0 {`, `if r.MaxDown >= 0 {`,
-		[]tests{{"scenarios", "EveryLimit"}},
+		[]tests{{runner, "EveryLimit"}},
 	},
 	{
 		"delays-beyond-max-delay", "internal/simnet/delivery.go",
 		`now+n.longestDelay,`, `now+2*n.longestDelay,`,
-		[]tests{{"scenarios", "EveryLimit"}},
+		[]tests{{runner, "EveryLimit"}},
 	},
 	{
 		"cut-keeps-its-length", "sim/faults/strikes.go",
 		`latest.For = until - latest.At`, ``,
-		[]tests{{"scenarios", "StrikesGive"}},
+		[]tests{{runner, "StrikesGive"}},
 	},
 	{
 		"reactions-stay", "internal/pipeline/shrinker/shrink.go",
@@ -47,7 +48,7 @@ var table = []mutation{
 	{
 		"delay-limit-stays", "sim/faults/inject.go",
 		"\tin.world.EndDelays(0)\n", "",
-		[]tests{{"sim/faults", "Heal"}, {builtin, "ClustersRecover"}},
+		[]tests{{"sim/faults", "Heal"}, {bundled, "ClustersRecover"}},
 	},
 	{
 		"session-link-too-late", "checkers/sessions.go",
@@ -73,17 +74,17 @@ var table = []mutation{
 	{
 		"raft-reads-round-early", "protocols/raft/read.go",
 		"r.round > answered ||", "r.round > answered+1 ||",
-		[]tests{{builtin, "RaftHolds|CorrectProtocolsHold/^raft"}, {"protocols/raft", ""}},
+		[]tests{{bundled, "RaftHolds|CorrectProtocolsHold/^raft"}, {"protocols/raft", ""}},
 	},
 	{
 		"shard-prepares-again", "protocols/transaction/shard.go",
 		"m.ID.Number <= s.last[m.ID.Client]", "m.ID.Number < s.last[m.ID.Client]",
-		[]tests{{builtin, "CorrectProtocolsHold/^transaction"}, {"protocols/transaction", ""}},
+		[]tests{{bundled, "CorrectProtocolsHold/^transaction"}, {"protocols/transaction", ""}},
 	},
 	{
 		"shard-clock-stays", "protocols/transaction/shard.go",
 		"\ts.clock = max(s.clock, m.Snapshot)\n", "",
-		[]tests{{"protocols/transaction", ""}, {builtin, "CorrectProtocolsHold/^transaction"}},
+		[]tests{{"protocols/transaction", ""}, {bundled, "CorrectProtocolsHold/^transaction"}},
 	},
 	{
 		"fixed-without-failure", "internal/pipeline/replayer/replay.go",
@@ -137,17 +138,17 @@ var table = []mutation{
 		[]tests{{"internal/dev/gotests", "^TestScripts$/^searchverdicts$"}},
 	},
 	{
-		"new-event-overtakes", "sim/queue.go",
+		"new-event-overtakes", "internal/engine/queue.go",
 		"e.at < heap[least].at", "e.at <= heap[least].at",
-		[]tests{{"sim", ""}},
+		[]tests{{"internal/engine", "Queue"}},
 	},
 	{
-		"timer-outlives-crash", "sim/timer.go",
-		"t.incarnation != a.incarnation || !t.armed", "!t.armed",
+		"timer-outlives-crash", "internal/engine/timer.go",
+		"t.armed && t.incarnation == t.actor.incarnation", "t.armed",
 		[]tests{{"sim", "CrashLosesMemoryAndTimers"}},
 	},
 	{
-		"kill-keeps-restart", "sim/kill.go",
+		"kill-keeps-restart", "internal/engine/kill.go",
 		"\t\ta.incarnation++\n", "",
 		[]tests{{"sim", ""}},
 	},
@@ -204,7 +205,7 @@ var table = []mutation{
 	},
 	{
 		"used-process-confirms", executor + "/executor.go",
-		" && !friend.Of(tried.World).Children().Reused()", "",
+		" && !host.Of(tried.World).Children().Reused()", "",
 		[]tests{{machines, "IsNotConfirmed"}},
 	},
 	{
@@ -258,19 +259,19 @@ var table = []mutation{
 		[]tests{{"internal/guest/requests", ""}},
 	},
 	{
-		"list-loses-without-loss", "sim/holding.go",
+		"list-loses-without-loss", "internal/conduct/holding.go",
 		"in.optional = c.free.Loss", "in.optional = true",
-		[]tests{{"scenarios", "EveryList"}},
+		[]tests{{runner, "EveryList"}},
 	},
 	{
-		"message-overtakes-due-timer", "sim/backlog.go",
+		"message-overtakes-due-timer", "internal/conduct/backlog.go",
 		", urgent.latest < max(in.earliest, b.arrived):", ":",
-		[]tests{{"scenarios", "EveryList"}},
+		[]tests{{runner, "EveryList"}},
 	},
 	{
-		"list-ignores-max-down", "sim/stepcrash.go",
+		"list-ignores-max-down", "internal/conduct/stepcrash.go",
 		"c.mayBeDown(down)", "c.mayBeDown(down[:1])",
-		[]tests{{"scenarios", "EveryList"}},
+		[]tests{{runner, "EveryList"}},
 	},
 	{
 		"other-violation-holds", "internal/pipeline/replayer/guess.go",
@@ -283,9 +284,9 @@ var table = []mutation{
 		[]tests{{replayer, "RuledOut"}},
 	},
 	{
-		"guess-delays-a-message", "sim/guess.go",
+		"guess-delays-a-message", "internal/conduct/guess.go",
 		` || b.isOverdue(in)`, ``,
-		[]tests{{"scenarios", "NoGuessHas"}},
+		[]tests{{runner, "NoGuessHas"}},
 	},
 	{
 		"uninjected-fault-covered", "internal/pipeline/replayer/search.go",
@@ -308,9 +309,9 @@ var table = []mutation{
 		[]tests{{replayer, "WithoutTheInjectedBug"}},
 	},
 	{
-		"list-pauses-clients", "scenarios/steps.go",
+		"list-pauses-clients", runner + "/steps.go",
 		` && shape.MaxDelay == 0,`, `,`,
-		[]tests{{"scenarios", "ListPausesNoClient"}},
+		[]tests{{runner, "ListPausesNoClient"}},
 	},
 	{
 		"client-pause-too-long", "sim/faults/limits.go",
@@ -353,7 +354,7 @@ var table = []mutation{
 		[]tests{{"simtest", "Scripts/replay"}},
 	},
 	{
-		"drop-without-loss", "sim/conductor.go",
+		"drop-without-loss", "internal/conduct/conductor.go",
 		` || in.local() || !c.allowed.Loss {`, ` || in.local() {`,
 		[]tests{{"internal/teach/whatif", "SetupForbids"}},
 	},

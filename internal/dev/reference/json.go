@@ -135,7 +135,11 @@ func (c *schema) describe(t types.Type) string {
 // link returns a link to the table of a struct type.
 func (c *schema) link(t *types.Named) string {
 	name := strings.TrimSuffix(t.Obj().Name(), "Object")
-	if p := t.Obj().Pkg().Name(); p != "cli" && !strings.Contains(t.Obj().Pkg().Path(), "/pipeline/") {
+	p := t.Obj().Pkg().Name()
+	if p == "engine" { // users know its types from its face
+		p = "sim"
+	}
+	if p != "cli" && !strings.Contains(t.Obj().Pkg().Path(), "/pipeline/") {
 		name = p + " " + name
 	} else if t.Obj().Name() == "finding" { // findingObject is that of a fleet
 		name = "vet finding"

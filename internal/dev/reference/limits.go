@@ -12,12 +12,12 @@ import (
 
 // limits are the constants that a user can run into: the directory of the package, the name, and what it limits.
 var limits = []struct{ dir, name, what, beyond string }{
-	{"sim", "DefaultEventLimit", "events in a run, unless `EventLimit` is set", "a violation of `event limit`"},
-	{"sim", "callLimit", "calls of its `Env` by one handler of a node", "a violation of `event limit`"},
+	{"internal/engine", "DefaultEventLimit", "events in a run, unless `EventLimit` is set", "a violation of `event limit`"},
+	{"internal/engine", "callLimit", "calls of its `Env` by one handler of a node", "a violation of `event limit`"},
 	{"sim", "MaxTime", "virtual time of a run", "the run ends"},
 	{"clock", "MaxDrift", "drift of a clock, in parts per million", "an error"},
-	{"scenarios", "checkSteps", "steps of the linearizability check of a run", "unknown"},
-	{"scenarios", "stepsPerOperation", "further steps for each operation of its history", "unknown"},
+	{"internal/runner", "checkSteps", "steps of the linearizability check of a run", "unknown"},
+	{"internal/runner", "stepsPerOperation", "further steps for each operation of its history", "unknown"},
 	{"internal/pipeline/replayer", "guessRuns", "ways to take the steps of a [saved failure](repro-files.md#searching-for-a-failure-again)", "the file passes"},
 	{"internal/pipeline/replayer", "guessEvents", "events in all runs with its steps", "the file passes"},
 	{"internal/pipeline/replayer", "nearbyRuns", "runs near the faults of a saved failure", "the file passes"},

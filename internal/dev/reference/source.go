@@ -23,8 +23,8 @@ func loadSource() (*source, error) {
 	const mode = packages.NeedName | packages.NeedModule | packages.NeedTypes | packages.NeedSyntax |
 		packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./cli", "./simtest", "./checkers/...", "./clock",
-		"./models", "./scenarios", "./sim/...", "./protocols/mistake", "./internal/teach/grading", "./internal/historyfile",
-		"./internal/base/...", "./internal/report/...", "./internal/pipeline/...", "./internal/search/...")
+		"./models", "./internal/engine", "./internal/runner", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
+		"./internal/historyfile", "./internal/base/...", "./internal/report/...", "./internal/pipeline/...", "./internal/search/...")
 	if err != nil {
 		return nil, err
 	}

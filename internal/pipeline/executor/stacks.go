@@ -30,7 +30,7 @@ func stacksOfRun() string {
 }
 
 var (
-	framesOfRuns = regexp.MustCompile(`scenarios\.\(\*Scenario\)\.runOnce|executor\.\(\*Supervisor\)\.Run\(|sim\.newProcess`)
+	framesOfRuns = regexp.MustCompile(`runner\.\(\*Scenario\)\.runOnce|executor\.\(\*Supervisor\)\.Run\(|engine\.newProcess`)
 	creator      = regexp.MustCompile(`\ncreated by .* in (goroutine \d+)\n`)
 )
 

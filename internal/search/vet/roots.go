@@ -11,9 +11,20 @@ import (
 const (
 	module      = "seedbed.example/"
 	engine      = module + "sim"              // the package whose types decide what runs inside a simulation
-	setupType   = module + "scenarios.Setup"  // returned by the functions that build worlds
 	verdictType = module + "checkers.Verdict" // returned by functions that run after a simulation
 )
+
+// isEngine reports whether a package is sim, or one of those whose face it is. All of their code is simulated.
+func isEngine(p *types.Package) bool {
+	name, ok := strings.CutPrefix(p.Path(), module+"internal/")
+	return p.Path() == engine ||
+		ok && slices.Contains([]string{"engine", "host", "record", "watch", "conduct", "shadow", "callstack"}, name)
+}
+
+// buildsWorlds reports whether a function returns a Setup.
+func buildsWorlds(f *types.Signature) bool {
+	return returns(f, module+"scenarios.Setup") || returns(f, module+"internal/runner.Setup")
+}
 
 // returns reports whether a function returns a value of a type, or a function that does.
 func returns(f *types.Signature, name string) bool {
@@ -70,8 +81,8 @@ func (g *graph) roots(builders bool) []*function {
 	sim := g.engineTypes()
 	for _, f := range g.functions {
 		switch {
-		case g.pass.Pkg.Path() == engine && !f.test,
-			sim != nil && (sim.hasParameter(g, f) || sim.isHandler(f) || builders && returns(g.signature(f), setupType)),
+		case isEngine(g.pass.Pkg) && !f.test,
+			sim != nil && (sim.hasParameter(g, f) || sim.isHandler(f) || builders && buildsWorlds(g.signature(f))),
 			f.object != nil && isMarkedMethod(f.object, g.marked):
 			roots = append(roots, f)
 		}
@@ -122,7 +133,7 @@ func implements(t, wanted types.Type) bool {
 // callbacks returns the functions that a call passes to the engine.
 func (g *graph) callbacks(call *ast.CallExpr) []*function {
 	f := g.callee(call)
-	if f == nil || f.Pkg() == nil || f.Pkg().Path() != engine || g.pass.Pkg.Path() == engine || g.runsOnMachine(call) {
+	if f == nil || f.Pkg() == nil || !isEngine(f.Pkg()) || isEngine(g.pass.Pkg) || g.runsOnMachine(call) {
 		return nil
 	}
 	var all []*function

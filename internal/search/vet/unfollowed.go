@@ -52,6 +52,7 @@ func (g *graph) unfollowedInterface(method *types.Func) string {
 // ofEngine reports whether a package is the engine or a part of it. The interfaces there
 // have only simulated implementations.
 func ofEngine(p *types.Package) bool {
-	return p.Path() == engine || strings.HasPrefix(p.Path(), engine+"/") ||
-		slices.Contains([]string{module + "storage", module + "network", module + "clock"}, p.Path())
+	parts := []string{"storage", "network", "clock", "internal/simdisk", "internal/simnet"}
+	isPart := slices.ContainsFunc(parts, func(dir string) bool { return p.Path() == module+dir })
+	return isEngine(p) || strings.HasPrefix(p.Path(), engine+"/") || isPart
 }
