@@ -16,20 +16,20 @@ import (
 	"seedbed.example/internal/base/module"
 )
 
-// panicFunction returns the function at the top of frames. Violations by panics
+// PanicFunction returns the function at the top of frames. Violations by panics
 // in the same function are of the same kind.
 func PanicFunction(frames string) string {
 	first, _, _ := strings.Cut(frames, "\n")
 	return strings.TrimSpace(first)
 }
 
-// callers returns the stack of its caller without the innermost skip frames.
+// Callers returns the stack of its caller without the innermost skip frames.
 func Callers(skip int) []uintptr {
 	stack := make([]uintptr, 100)
 	return stack[:runtime.Callers(2+skip, stack)]
 }
 
-// handlerFrames formats the part of a stack that belongs to a handler. If there
+// OfHandler formats the part of a stack that belongs to a handler. If there
 // was a panic, it starts where that happened. It omits directories, which differ
 // from machine to machine.
 func OfHandler(stack []uintptr) string { return Format(withoutWatchers(Frames(stack))) }
@@ -43,7 +43,7 @@ func Frames(stack []uintptr) (all []runtime.Frame) {
 	return all
 }
 
-// formatFrames is handlerFrames for a stack that may be of another process.
+// Format is [OfHandler] for a stack that may be of another process.
 func Format(all []runtime.Frame) string {
 	if i := slices.IndexFunc(all, func(f runtime.Frame) bool { return f.Function == "runtime.gopanic" }); i >= 0 {
 		all = all[i:] // skip the functions that recover
@@ -77,7 +77,7 @@ func passesPanicOn(stack []runtime.Frame) bool {
 	return path.Base(path.Dir(stack[1].File)) == "sync"
 }
 
-// callsHandler reports whether a frame is a function of the engine that calls
+// CallsHandler reports whether a frame is a function of the engine that calls
 // handlers.
 func CallsHandler(f runtime.Frame) bool {
 	name, ours := strings.CutPrefix(f.Function, enginePrefix)
@@ -114,10 +114,10 @@ func OfCaller(stack []uintptr) string {
 // handlerCallers are prefixes of the names of the functions that call handlers.
 var handlerCallers = []string{"(*World).deliver", "(*World).fire", "(*World).boot", "(*World).run", "(*World).RunFunction", "(*World).CatchPanic", "newProcess"}
 
-// ownLine returns the first line of a stack that is not in the standard library, such as "store.go:47".
+// OwnLine returns the first line of a stack that is not in the standard library, such as "store.go:47".
 func OwnLine(stack []uintptr) string { return OwnLineOf(Frames(stack)) }
 
-// libraryOf returns the directory of the standard library in a stack.
+// Library returns the directory of the standard library in a stack.
 func Library(all []runtime.Frame) (library string) {
 	for _, f := range all {
 		if strings.HasPrefix(f.Function, "runtime.") { // as the last one, runtime.goexit
@@ -137,13 +137,13 @@ func OwnLineOf(all []runtime.Frame) string {
 	return "an unknown place"
 }
 
-// isOwn reports whether a frame belongs neither to the standard library nor to the simulation.
+// IsOwn reports whether a frame belongs neither to the standard library nor to the simulation.
 func IsOwn(f runtime.Frame, library string) bool {
 	return !InLibrary(f.File, library) && filepath.Base(f.File) != "_cgo_gotypes.go" &&
 		!inSimulation(f)
 }
 
-// inLibrary reports whether a file belongs to the standard library, which is in a directory. With -trimpath there is
+// InLibrary reports whether a file belongs to the standard library, which is in a directory. With -trimpath there is
 // none, and files begin with the paths of their packages.
 func InLibrary(file, directory string) bool {
 	if directory != "" {
@@ -156,7 +156,7 @@ func InLibrary(file, directory string) bool {
 	return !strings.Contains(first, ".")
 }
 
-// isSeedbed reports whether a frame belongs to the engine, to the workloads or to a bundled protocol.
+// IsSeedbed reports whether a frame belongs to the engine, to the workloads or to a bundled protocol.
 func IsSeedbed(f runtime.Frame) bool {
 	if strings.HasSuffix(f.File, "_test.go") {
 		return false
@@ -186,7 +186,7 @@ func withoutWatchers(stack []runtime.Frame) (own []runtime.Frame) {
 // functionNames has the results of functionName, by the address of the code.
 var functionNames sync.Map
 
-// functionName returns the name of a function or method, or of the one around a function literal. Saved steps have it, so
+// FunctionName returns the name of a function or method, or of the one around a function literal. Saved steps have it, so
 // it leaves out all that depends on inlining.
 func FunctionName(f func()) string {
 	//seedbed:allow only the name at that address is used

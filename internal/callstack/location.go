@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// locations has the descriptions of call stacks, by their program counters. Describing a stack costs several times as
+// Locations has the descriptions of call stacks, by their program counters. Describing a stack costs several times as
 // much as taking it, and a program makes most of its system calls from a few.
 type Locations map[string]location
 
-// A location is a result of [describeCallers].
+// A location is a result of [DescribeCallers].
 type location struct{ in, lines string }
 
 // Where is the field Where of an operation of the current goroutine. Reach tells apart operations with one stack.
@@ -47,10 +47,10 @@ func (known *Locations) current() location {
 	return here
 }
 
-// ownStack returns the stack of the current goroutine.
+// OwnStack returns the stack of the current goroutine.
 func OwnStack() []runtime.Frame { return Frames(Callers(1)) }
 
-// describeCallers returns the innermost functions of a stack that tell a reader where it is, and all its lines.
+// DescribeCallers returns the innermost functions of a stack that tell a reader where it is, and all its lines.
 func DescribeCallers(stack []runtime.Frame) (in, lines string) {
 	const most = 3
 	library := Library(stack)
@@ -80,5 +80,5 @@ func DescribeCallers(stack []runtime.Frame) (in, lines string) {
 	return strings.Join(own[:min(len(own), most)], " < "), string(all)
 }
 
-// shortName returns the name of a function without the directories of its package.
+// ShortName returns the name of a function without the directories of its package.
 func ShortName(function string) string { return function[strings.LastIndexByte(function, '/')+1:] }

@@ -9,7 +9,7 @@ import (
 // sourceDirectory matches the directory of a source file in a stack trace or a log, between what precedes and follows it.
 var sourceDirectory = regexp.MustCompile(`(^|[\s"'=(\[,]|\\t)/[^\s"\\]*/([^\s"/]+\.go(:\d|","line"))`)
 
-// withoutSourceDirectories keeps the paths of the computer that has built a program out of reports and repro files.
+// WithoutSourceDirectories keeps the paths of the computer that has built a program out of reports and repro files.
 func WithoutSourceDirectories(text []byte) []byte {
 	text = withoutModuleCache(text)
 	if !bytes.Contains(text, []byte(".go")) { // which is much faster
@@ -18,7 +18,7 @@ func WithoutSourceDirectories(text []byte) []byte {
 	return sourceDirectory.ReplaceAll(text, []byte("$1$2"))
 }
 
-// panicText returns the value of a panic as reports show it. Libraries that pass a panic on add its stack trace to it.
+// PanicText returns the value of a panic as reports show it. Libraries that pass a panic on add its stack trace to it.
 func PanicText(value any) []byte { return WithoutSourceDirectories(fmt.Append(nil, value)) }
 
 // withoutModuleCache removes the directory of the module cache from the paths of sources. It is long, and belongs to the
@@ -56,7 +56,7 @@ func withoutModuleCache(line []byte) []byte {
 // sourcePath matches the absolute path of a Go file with a line number, also after a tab that JSON has escaped.
 var sourcePath = regexp.MustCompile(`(^|[\s"'=(\[,]|\\t)/[^\s"]*\.go:\d`)
 
-// hasSourcePath reports whether output has the absolute path of a source file, as a stack trace does.
+// HasSourcePath reports whether output has the absolute path of a source file, as a stack trace does.
 func HasSourcePath(output []byte) bool {
 	return bytes.Contains(output, []byte(".go:")) && sourcePath.Match(output) // the first test is much faster
 }

@@ -90,7 +90,7 @@ func (w *Host) Exec(p *engine.Process, c Command) error {
 
 const runAndExec = "sim: a client has called both Run and Exec, but its machine has only one program: use two clients"
 
-// An execError is an error of [Process.Exec].
+// An execError is an error of [sim.Process.Exec].
 type execError struct {
 	reason error
 	code   int

@@ -187,16 +187,16 @@ func (w *Host) endMachines() {
 	}
 }
 
-// Repeat reports, after [World.Close], whether the run must be repeated to be the same as later ones
+// Repeat reports, after [sim.World.Close], whether the run must be repeated to be the same as later ones
 // with the same choices. That happens only if there are machines: in the first run of a process, when a
 // change of a package variable was found too late to keep it from other machines, and when a run turns out to need a
 // PostgreSQL server that no other run has used.
 func (w *Host) Repeat() bool { return w.isolation.Unsettled }
 
-// Isolation says, after [World.Close], whether something that the run has shared could have changed it.
+// Isolation says, after [sim.World.Close], whether something that the run has shared could have changed it.
 func (w *Host) Isolation() machine.Isolation { return w.isolation }
 
-// Points returns the points that the programs of machines reach, for faults: see [Env.Point].
+// Points returns the points that the programs of machines reach, for faults: see [sim.Env.Point].
 // It returns nil if there are no machines.
 func (w *Host) Points() []string {
 	if !w.machines {

@@ -6,7 +6,7 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// Offer is [Env.Buggify] for the code on a machine: see package buggify.
+// Offer is [sim.Env.Buggify] for the code on a machine: see package buggify.
 func (a *actor) Offer(name string) bool {
 	w := a.host
 	w.machineOffered = true

@@ -69,7 +69,7 @@ func (w *Host) reaches(from, to *actor) (gone bool) {
 //
 // A program may be right to refuse to start if its disk has failed or is corrupt, if it needs a server that a disk keeps
 // from working, or if it lacks a program that has ended or a client that has finished. Those cases are no violation,
-// and neither is any if heal is nil. But each machine has a condition "NAME stays up", as of [World.Sometimes], which
+// and neither is any if heal is nil. But each machine has a condition "NAME stays up", as of [sim.World.Sometimes], which
 // shows if that is so in all runs. If a program keeps exiting after a system call that the simulated Linux lacks, the
 // run ends with the checker "unsupported".
 //

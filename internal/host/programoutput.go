@@ -51,7 +51,7 @@ func (a *actor) PrintedLast() string {
 	return "\n" + a.program.lastOutput().String()
 }
 
-// An exitError is the [World.HaltReason] of a program.
+// An exitError is the [sim.World.HaltReason] of a program.
 type exitError struct {
 	error
 	printed *lastLines

@@ -44,8 +44,8 @@ func signalName(signal syscall.Signal) string {
 }
 
 // Stop stops the program of a machine as a supervisor does: it sends SIGTERM, and SIGKILL if the program still runs
-// after grace, or at the time of [World.EndDelays]. It does not wait for that. The program may exit with any code, and
-// is down until [World.Restart]. Its kernel stays up, so no data is lost.
+// after grace, or at the time of [engine.World.EndDelays]. It does not wait for that. The program may exit with any code, and
+// is down until [sim.World.Restart]. Its kernel stays up, so no data is lost.
 //
 // Stopping a node that is down cancels its restart. A node that is no machine crashes instead.
 func (w *Host) Stop(id engine.NodeID, grace time.Duration) { w.stop(id, grace, w.fullGrace) }

@@ -10,7 +10,7 @@ import (
 // toolGrace is the grace period of a server that is stopped for a tool. It is the default of Kubernetes.
 const toolGrace = 30 * time.Second
 
-// ExecOn is like [Process.Exec], but runs the binary on the machine of a server, with its disk, as an operator does for
+// ExecOn is like [sim.Process.Exec], but runs the binary on the machine of a server, with its disk, as an operator does for
 // an offline backup or a restore. A machine runs one program at a time, so the server is stopped first, with 30 seconds
 // to shut down. It starts again afterwards, unless the process calls ExecOn for it again at once. If a kill or a crash interrupts the
 // tool, it runs again when the machine is back.
@@ -44,7 +44,7 @@ func (w *Host) ExecOn(p *engine.Process, server engine.NodeID, c Command) error 
 	return t.err
 }
 
-// A tool is a call of [Process.ExecOn].
+// A tool is a call of [sim.Process.ExecOn].
 type tool struct {
 	command Command
 	caller  *engine.Process

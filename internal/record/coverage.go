@@ -10,7 +10,7 @@ import (
 
 // Stated is implemented by nodes that have an abstract state, for searches
 // guided by coverage. State must not change the node. A server that runs as a
-// [Process] publishes its state with [Process.Publish].
+// [sim.Process] publishes its state with [sim.Process.Publish].
 type Stated interface{ State() State }
 
 // A State is an abstract state of a node. Two states of a cluster count as

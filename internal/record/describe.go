@@ -35,7 +35,7 @@ func (r *Recorder) caption(v any) string {
 	return r.Sketches.Caption(v)
 }
 
-// ownCaption calls the function of [World.DescribeWith]. Only a recorded run does that, so a panic must not change the run.
+// ownCaption calls the function of [sim.World.DescribeWith]. Only a recorded run does that, so a panic must not change the run.
 func (r *Recorder) ownCaption(v any) (text string) {
 	defer func() {
 		thrown := recover()
@@ -46,7 +46,7 @@ func (r *Recorder) ownCaption(v any) (text string) {
 	return r.describer(v)
 }
 
-// describe formats a value much like fmt's %+v, but without addresses, which
+// Describe formats a value much like fmt's %+v, but without addresses, which
 // differ from run to run: it follows pointers instead. It quotes bytes.
 func Describe(v any) string {
 	if v == nil {

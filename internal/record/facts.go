@@ -21,7 +21,7 @@ type fileOfNode struct {
 	name string
 }
 
-// add adds the fact of an event. In a run without a trace, each event is 0.
+// Add adds the fact of an event. In a run without a trace, each event is 0.
 func (f *Facts) Add(event uint64, fact any) {
 	if event == 0 {
 		return
@@ -32,7 +32,7 @@ func (f *Facts) Add(event uint64, fact any) {
 	f.ByEvent[event] = fact
 }
 
-// keep returns a copy of data for a fact. Once a run has kept much, that has only its beginning.
+// Keep returns a copy of data for a fact. Once a run has kept much, that has only its beginning.
 func (f *Facts) Keep(data []byte) []byte {
 	const much, beginning = 8 << 20, 128
 	if f.kept > much {

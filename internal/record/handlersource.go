@@ -53,5 +53,5 @@ func userCalls(stack []runtime.Frame) (calls []sketch.Call) {
 	return calls
 }
 
-// recordOutput records what has been printed since the last call.
+// RecordOutput records what has been printed since the last call.
 func (r *Recorder) RecordOutput() { r.Sketches.Print(r.Output.Take()) }

@@ -12,7 +12,7 @@ import (
 	"seedbed.example/storage"
 )
 
-// An apartEnv is the [Env] of a second node.
+// An apartEnv is the [sim.Env] of a second node.
 type apartEnv struct {
 	actor  *engine.Actor
 	now    time.Duration

@@ -72,7 +72,7 @@ func (x *Examination) noteAnswer(sender *engine.Actor, p *engine.Packet) {
 	}
 }
 
-// isSameNode reports whether two nodes have their fields in the same memory.
+// IsSameNode reports whether two nodes have their fields in the same memory.
 func IsSameNode(node, other engine.Node) bool {
 	v := reflect.ValueOf(node)
 	return v.Kind() == reflect.Pointer && v.Type().Elem().Size() > 0 && node == other

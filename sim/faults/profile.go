@@ -55,7 +55,7 @@ type Shape struct {
 	// "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset" and
 	// "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
 	With []string
-	// Machines means that the world has machines: see [sim.World.HasMachines].
+	// Machines means that the world has machines.
 	Machines bool
 
 	// Limits for faults that overlap, for systems that promise nothing beyond them. The
