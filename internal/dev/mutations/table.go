@@ -140,7 +140,7 @@ var table = []mutation{
 	{
 		"new-event-overtakes", "internal/engine/queue.go",
 		"e.at < heap[least].at", "e.at <= heap[least].at",
-		[]tests{{"internal/engine", "Queue"}},
+		[]tests{{"internal/engine", "ReplaceAndDiscard"}},
 	},
 	{
 		"timer-outlives-crash", "internal/engine/timer.go",
