@@ -58,7 +58,7 @@ func storyOf(t *testing.T, s *runner.Scenario, r *runner.Result) string {
 	return explain.Run(told).Story()
 }
 
-func TestStallIsAListAndOneRound(t *testing.T) {
+func TestStallIsAListAndWhatRepeats(t *testing.T) {
 	s := runner.New("pollers", func(w *sim.World) runner.Setup {
 		a := w.AddNode("a", func() sim.Node { return new(poller) })
 		w.AddNode("b", func() sim.Node { return new(poller) })
@@ -69,8 +69,8 @@ func TestStallIsAListAndOneRound(t *testing.T) {
 		t.Fatal(err)
 	}
 	story := storyOf(t, s, list(t, s, run(t, s, runner.Config{Plan: plan})))
-	before, round, found := strings.Cut(story, "(one round of what then repeats until")
-	if !found || !strings.Contains(before, "sends vote to a (") || strings.Count(round, "b receives ask") != 1 || len(story) > 2000 {
+	before, end, found := strings.Cut(story, "At the end:")
+	if !found || !strings.Contains(before, "sends vote to a (") || strings.Count(end, "most recently: receives ask") != 1 || len(story) > 2000 {
 		t.Errorf("got\n%s", story)
 	}
 }
