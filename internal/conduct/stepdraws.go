@@ -53,9 +53,6 @@ func (l *Log) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		const inStep = 1 << 63 // which no ordinary index reaches
 		draw.Value = freshNumbers.Choose(topic, inStep|uint64(step.ID)<<32|uint64(draw.N), n)
 	}
-	if topic.Own() {
-		draw.Range = n
-	}
 	if random || draw.Value != 0 {
 		step.Draws = append(step.Draws, draw)
 	}
@@ -106,7 +103,7 @@ func (c *currentStep) nextDraw(topic *choice.Topic) steplist.Draw {
 // answer returns the value that the list has for a draw.
 func (c *currentStep) answer(draw steplist.Draw) (value uint64, ok bool) {
 	for _, given := range c.given {
-		draw.Value, draw.Range = given.Value, given.Range
+		draw.Value = given.Value
 		if given == draw {
 			return given.Value, true
 		}

@@ -81,9 +81,6 @@ type Draw struct {
 	Subject string `json:"subject,omitempty"`
 	N       int    `json:"n,omitempty"` // counts the choices of this step with the same domain and subject, from 0
 	Value   uint64 `json:"value"`
-
-	// Range is the number of possible values if the draw is one of the code's own random numbers. A file lacks it.
-	Range uint64 `json:"-"`
 }
 
 // A Time is a virtual time since the start of the run.

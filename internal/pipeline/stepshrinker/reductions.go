@@ -9,9 +9,7 @@ import (
 // minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have
 // nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){
-		m.deleteCheaply, m.postponeOperations, m.avoidCrashes, m.avoidTimers, m.deleteWindows, m.joinChains, m.deletePairs,
-	}
+	reductions := []func(){m.deleteCheaply, m.postponeOperations, m.deleteWindows, m.joinChains}
 	for next := 0; next < len(reductions) && m.running(); {
 		length := m.cost.length
 		reductions[next]()
@@ -140,32 +138,6 @@ func (m *minimizer) hasten() {
 	})
 }
 
-// avoidCrashes replaces a crash and its restart by timers. A start often only does at once what a timer would do soon, and
-// the crash would then be taken for a cause.
-func (m *minimizer) avoidCrashes() {
-	for crash := 0; crash < len(m.best.steps); crash++ {
-		steps := m.best.steps
-		if !steps[crash].Do.EndsNode() {
-			continue
-		}
-		node := steps[crash].Node
-		restart := crash + slices.IndexFunc(steps[crash:], func(s steplist.Step) bool { return s.Do == steplist.Restart && s.Node == node })
-		if restart < crash {
-			continue
-		}
-		// The last timer takes the place of the restart, also as the sender of its messages.
-		timers := []steplist.Step{
-			{ID: steps[crash].ID, Do: steplist.Timer, Node: node},
-			{ID: steps[restart].ID, Do: steplist.Timer, Node: node, At: steplist.Time(m.taken[restart].Time)},
-		}
-		for _, some := range [][]steplist.Step{timers[1:], timers} {
-			if m.try(candidate{plan: m.best.plan, steps: slices.Concat(steps[:crash], steps[crash+1:restart], some, steps[restart+1:])}) {
-				break
-			}
-		}
-	}
-}
-
 // deleteWindows cuts out a few steps at each position, such as one round of an election.
 func (m *minimizer) deleteWindows() {
 	const widest = 12
@@ -180,22 +152,6 @@ func (m *minimizer) deleteWindows() {
 
 func (m *minimizer) areForced(steps []steplist.Step) bool {
 	return !slices.ContainsFunc(steps, func(s steplist.Step) bool { return !m.isForced(s) || s.At > 0 })
-}
-
-// deletePairs deletes two steps, of which one undoes the other or makes it necessary.
-func (m *minimizer) deletePairs() {
-	const longest = 40 // beyond that, the pairs cost more than all other trials
-	if len(m.best.steps) > longest {
-		return
-	}
-	for i := 0; i < len(m.best.steps) && m.running(); i++ {
-		for j := i + 1; j < len(m.best.steps); j++ {
-			steps := m.best.steps
-			if !m.isForced(steps[i]) && !m.isForced(steps[j]) {
-				m.trySteps(steps[:i], steps[i+1:j], steps[j+1:])
-			}
-		}
-	}
 }
 
 // joinChains moves a chain of deliveries to just after the step that has caused it, or that step to just before the chain.

@@ -26,7 +26,6 @@ import (
 type election struct {
 	period  time.Duration
 	durable bool
-	eager   bool // a candidate asks as soon as it has restarted
 	without []string
 }
 
@@ -42,7 +41,7 @@ func (e election) scenario() *runner.Scenario {
 		elected := make(map[sim.NodeID]bool)
 		for i, name := range []string{"a", "b"} {
 			period := e.period * time.Duration(2+i)
-			w.AddNode(name, func() sim.Node { return &candidate{period: period, eager: e.eager, elected: elected} })
+			w.AddNode(name, func() sim.Node { return &candidate{period: period, elected: elected} })
 		}
 		votedFor := new(sim.NodeID)
 		w.AddNode("voter", func() sim.Node {
@@ -59,15 +58,11 @@ func (e election) scenario() *runner.Scenario {
 type candidate struct {
 	env     sim.Env
 	period  time.Duration
-	eager   bool
 	elected map[sim.NodeID]bool
 }
 
 func (c *candidate) Start(env sim.Env) {
 	c.env = env
-	if c.eager && env.Elapsed() > 0 {
-		env.Send(theVoter, ask{})
-	}
 	env.After(c.period, c.campaign)
 }
 
@@ -219,18 +214,6 @@ func TestOverloadKeepsItsPlan(t *testing.T) {
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
 	if store.NewRepro(failed).Listed != nil {
 		t.Error("it has a list")
-	}
-}
-
-func TestCrashThatOnlyHastensATimerGoes(t *testing.T) {
-	e := flawedElection
-	e.eager = true
-	crash := faults.Entry{At: 110 * time.Millisecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{2, theVoter}}}
-	failed := run(t, e.scenario(), runner.Config{Mixed: true, Plan: faults.Plan{crash}})
-	for _, s := range list(t, e.scenario(), failed).Config.Steps.Steps {
-		if s.Do.EndsNode() && s.Node != theVoter {
-			t.Errorf("it has %+v", s)
-		}
 	}
 }
 
