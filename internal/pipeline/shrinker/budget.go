@@ -89,7 +89,7 @@ func (sh *shrinker) running() bool {
 	return sh.ctx.Err() == nil && !sh.spent() && sh.stuck() == nil
 }
 
-// keep notes that the best run has changed. That may be a step back: the search starts again with other seeds, and tries
+// keep notes that the best run has changed. That may be a step back: the search goes on from random runs, and tries
 // shorter bounds. So the smallest run that really fails is kept apart, for a shrink that ends in the middle of a step.
 func (sh *shrinker) keep() {
 	r, before := sh.shrunk.Result, sh.smallest.shrunk.Result

@@ -124,8 +124,7 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 		sh.failed[a.fingerprint] = true
 		return false
 	}
-	sh.best, sh.shrunk.Result, sh.measured = resolved(o.Config), o.Result(), nil
-	sh.shrunk.Result.Config = resolved(sh.shrunk.Result.Config)
+	sh.best, sh.shrunk.Result, sh.measured = o.Config, o.Result(), nil
 	sh.best.EventLimit, sh.shrunk.Result.Config.EventLimit = sh.start.EventLimit, sh.start.EventLimit // see tryRandom
 	sh.keep()
 	if len(sh.bounds) > 0 {
@@ -180,11 +179,7 @@ func (sh *shrinker) fingerprint(c *runner.Config) fingerprint {
 	if last := &sh.lastPlan; len(c.Plan) == 0 || len(c.Plan) != len(last.Plan) || &c.Plan[0] != &last.Plan[0] {
 		last.Plan, last.fingerprint = c.Plan, hashOf(c.Plan)
 	}
-	parts := []any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides, c.EventLimit}
-	if f, ok := c.Source.(*follower); ok {
-		parts = append(parts, f.keyed, f.following)
-	}
-	return hashOf(parts)
+	return hashOf([]any{seed, c.Choices, c.Parameters, sh.lastPlan.fingerprint[:], c.Overrides, c.EventLimit})
 }
 
 func hashOf(v any) fingerprint {

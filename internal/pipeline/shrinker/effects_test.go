@@ -81,32 +81,6 @@ func TestShrinkEndsWithASingleEffectAndItsOperation(t *testing.T) {
 	}
 }
 
-// With another seed or at another time nothing fails, so only the choice itself can be kept.
-func TestCountedChoiceFollowsItsEvent(t *testing.T) {
-	s := runner.New("follow", func(w *sim.World) runner.Setup {
-		server := w.Serve("server", func(p *sim.Process) {
-			file, _ := p.Disk().Create("journal")
-			for {
-				_, m, _ := p.Receive(sim.MaxTime)
-				began := p.Elapsed()
-				_ = file.Sync()
-				p.Never("the sync of request 20 takes 321µs", m == 20 && p.Elapsed()-began == 321*time.Microsecond)
-			}
-		})
-		return runner.Setup{Workload: runner.Workload{Clients: 1, Operations: 30, Client: func(c *runner.Client) {
-			c.Each(func(i int) {
-				c.Invoke(i).OK(nil)
-				_, _ = c.Call(server, i, 5*time.Millisecond)
-			})
-		}}}
-	})
-	slow := choice.Override{Key: choice.Key{Domain: "disk latency", Subject: "server journal", Index: 20}, Value: 221_000}
-	got := shrunk(t, shrinker.Shrink{Scenario: s}, runner.Config{Plan: faults.Plan{}, Overrides: []choice.Override{slow}})
-	if got.After.Operations != 1 {
-		t.Errorf("got %v with %v, want one operation", got.After, got.Result.Config.Overrides)
-	}
-}
-
 // The register answers its 40th request wrongly, of 200.
 func TestShrinkCutsTheHistoryAfterTheViolationInOneRun(t *testing.T) {
 	s := runner.New("register", func(w *sim.World) runner.Setup {

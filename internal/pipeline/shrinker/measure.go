@@ -1,13 +1,13 @@
 package shrinker
 
 import (
+	"slices"
+	"time"
+
 	"seedbed.example/internal/choicelog"
-	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"slices"
-	"time"
 )
 
 // A measurement is what the reductions know of the best run beyond its outcome.
@@ -19,7 +19,7 @@ type measurement struct {
 	plainFaults int // with each strike of a fault that reacts
 
 	decisions []choicelog.Decision // in the order in which they were made
-	clients   map[string]int       // the numbers of their nodes, by the subject of their operations
+	clients   int                  // their number
 	struck    []time.Duration      // for each entry of the plan that counts events, when its count was reached
 	origin    time.Duration        // the time of the run from which those of the plan count, and the others here
 	faultsEnd time.Duration        // no fault that begins later matters
@@ -66,7 +66,7 @@ func newMeasurement(r *runner.Result, recorded *choicelog.Recorder, calm choice.
 		own:       make(map[choice.Key]bool),
 		size:      sizeOf(r),
 		decisions: recorded.Decisions(),
-		clients:   make(map[string]int),
+		clients:   len(r.World.Clients()),
 		struck:    r.Struck(),
 		origin:    r.Origin(),
 	}
@@ -77,9 +77,6 @@ func newMeasurement(r *runner.Result, recorded *choicelog.Recorder, calm choice.
 		}
 	}
 	m.plainFaults = len(r.PlainPlan())
-	for _, id := range r.World.Clients() {
-		m.clients[r.World.Name(id)+runspec.OperationPurpose] = int(id)
-	}
 	violatedAt := explain.ViolatedAt(r)
 	m.faultsEnd = min(violatedAt, r.Span()-1) - m.origin
 	for _, op := range r.World.History().Operations() {

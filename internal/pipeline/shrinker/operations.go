@@ -26,7 +26,7 @@ func (sh *shrinker) removeOperations(choices []choice.Override) bool {
 // in the history, when the run was over.
 func (sh *shrinker) cutHistory(choices []choice.Override) bool {
 	m := sh.measurement()
-	needed := m.invoked + len(m.clients) // a client may draw its next operation long before it begins
+	needed := m.invoked + m.clients // a client may draw its next operation long before it begins
 	later := make(map[choice.Key]bool)
 	for _, d := range m.decisions {
 		if !isOperation(d.Key) || d.Value == 0 {

@@ -22,10 +22,12 @@ func (sh *shrinker) reseed() {
 	sh.reseedParameters()
 	sh.removeFaults(nil)
 	sh.reseedPrograms()
-	sh.resampleLongPlan(samplesAtFirst)
-	sh.reseedFaults()
-	sh.resampleLongPlan(samplesOfLarge)
-	sh.aimFault()
+	if !sh.endsInList() { // a list is as short if it is made from a long plan
+		sh.resampleLongPlan(samplesAtFirst)
+		sh.reseedFaults()
+		sh.resampleLongPlan(samplesOfLarge)
+		sh.aimFault()
+	}
 	_, sh.shrunk.After = sh.measure()
 }
 
@@ -119,13 +121,14 @@ func (sh *shrinker) replaceZeros() {
 	if sh.best.Choices != (choice.Mode{Benign: true}) || len(sh.measurement().own) == 0 {
 		return
 	}
+	const seeds = 64
 	from := sh.best
 	withNumbers := func(i int) runner.Config {
 		config := from
 		config.Choices = choice.Calm(from.Seed + uint64(i)).Mode()
 		return config
 	}
-	_, found := sh.tryEach(restartSeeds, withNumbers, sh.running)
+	_, found := sh.tryEach(seeds, withNumbers, sh.running)
 	if found {
 		sh.start, sh.smallest = sh.best, sh.state
 	}

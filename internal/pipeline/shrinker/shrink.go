@@ -84,13 +84,6 @@ type Shrunk struct {
 var errNotConfirmed = errors.New("the run was not shrunk: a smaller run failed, and held when it was repeated, " +
 	"so it depends on something outside of its world")
 
-// If a run does not become small, shrinking starts again with other seeds. It
-// does so at most restarts times, and tries restartSeeds seeds each time.
-const (
-	restarts     = 2
-	restartSeeds = 64
-)
-
 // Run shrinks the run with the given configuration. It returns an error if that
 // run is not possible or does not fail. When ctx ends, Run returns the smallest
 // run found so far. If it has ended already, that is the given run.
@@ -259,50 +252,21 @@ func (sh *shrinker) costly() bool { return sh.machines || sh.programs || sh.data
 // endsInList reports whether a list of steps will be made of the result. That does much of the work of random runs.
 func (sh *shrinker) endsInList() bool { return !sh.costly() && !sh.PlanOnly }
 
-// isHopeless reports whether the best run has so many faults that no random run will do with a few.
-func (sh *shrinker) isHopeless() bool {
-	const manyFaults = 20
-	return sh.endsInList() && len(sh.best.Plan) > manyFaults
-}
-
-// isOneOfMany reports whether the run is shrunk only to find its group, which its list shows. A random run might have
-// another bug.
-func (sh *shrinker) isOneOfMany() bool { return sh.endsInList() && sh.Haste > 1 }
-
 // finish makes a run that has been reseeded as small as it can.
 func (sh *shrinker) finish() {
-	if sh.isHopeless() || sh.isOneOfMany() || sh.longStall {
-		sh.minimize()
-		sh.isolateEffects()
-		return
+	sh.minimize()
+	if sh.maySample() {
+		sh.resample()
 	}
-	sh.vary()
-	sh.minimizeShortPlan()
-	for n := range uint64(restarts) {
-		// Another seed has to come all the way again. After much work, that is not worth a few operations less.
-		laborious := sh.events > sh.budget.events/5 && len(sh.best.Plan) <= fewFaults
-		if sh.shrunk.After.small() || laborious || n > 0 && !sh.costly() {
-			break
-		}
-		smallest := sh.state
-		if !sh.tryAnySeed(sh.start, 1+n*restartSeeds, (1+n)*restartSeeds) {
-			continue
-		}
-		sh.reseed()
-		sh.minimizeShortPlan()
-		if sh.shrunk.After.less(smallest.shrunk.After) {
-			continue
-		}
-		same := !smallest.shrunk.After.less(sh.shrunk.After)
-		if sh.restore(smallest); same && sh.machines { // two seeds agree, and a third would be costly
-			break
-		}
-	}
-	if !sh.shrunk.Minimal {
-		sh.minimize()
-	}
-	sh.resample()
 	sh.isolateEffects()
+}
+
+// maySample reports whether random small runs are worth their cost.
+func (sh *shrinker) maySample() bool {
+	const manyFaults = 20 // of which no random run will do with a few
+	isHopeless := len(sh.best.Plan) > manyFaults
+	isOneOfMany := sh.Haste > 1 // its list shows its group, and a random run might have another bug
+	return !sh.longStall && !(sh.endsInList() && (isHopeless || isOneOfMany))
 }
 
 // isolateEffects replaces faults with many effects by those that matter. With fewer operations they have fewer.
@@ -326,12 +290,4 @@ type state struct {
 func (sh *shrinker) restore(s state) {
 	s.shrunk.Runs = sh.shrunk.Runs
 	sh.state = s
-}
-
-// minimizeShortPlan minimizes the best run only if few faults are left. Otherwise another seed is likely to give a
-// smaller run sooner.
-func (sh *shrinker) minimizeShortPlan() {
-	if len(sh.best.Plan) <= fewFaults {
-		sh.minimize()
-	}
 }

@@ -3,8 +3,15 @@ package shrinker_test
 import (
 	"context"
 	"fmt"
-	"github.com/google/go-cmp/cmp"
 	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/choicelog"
@@ -13,16 +20,10 @@ import (
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
-	"slices"
-	"strings"
-	"sync/atomic"
-	"testing"
-	"time"
 )
 
 // counters is a scenario whose clients write random values. It violates the
@@ -200,38 +201,6 @@ func TestShrinkKeepsOperationsOfOwnLoops(t *testing.T) {
 	})
 	if s := shrunk(t, shrinker.Shrink{Scenario: loop}, runner.Config{}); s.After.Operations != 20 || s.Before.Operations%20 != 0 {
 		t.Errorf("from %v to %v: want 20 operations", s.Before, s.After)
-	}
-}
-
-// Choices about messages are counted from the first message of a client. Those that matter
-// belong to a late operation, and stay with it when the earlier ones are left out.
-func TestShrinkLeavesOutOperationsBeforeASlowRequest(t *testing.T) {
-	late := runner.New("slow", func(w *sim.World) runner.Setup {
-		server := w.Serve("server", func(p *sim.Process) {
-			for {
-				from, m, err := p.Receive(sim.MaxTime)
-				if err != nil {
-					return
-				}
-				p.Send(from, m)
-			}
-		})
-		return runner.Setup{Workload: runner.Workload{Client: func(c *runner.Client) {
-			c.Each(func(i int) {
-				asked := c.Elapsed()
-				op := c.Invoke(i)
-				answer, _ := c.Call(server, i, time.Second)
-				op.OK(answer)
-				c.Never("a slow answer to a late request", i >= 10 && c.Elapsed()-asked > 150*time.Millisecond)
-			})
-		}}}
-	})
-	plan := faults.Plan{{Fault: faults.Latency{Model: network.Uniform(0, 100*time.Millisecond)}}}
-	for seed := range slow.Or[uint64](2, 5) {
-		s := shrunk(t, shrinker.Shrink{Scenario: late}, runner.Config{Seed: seed, Plan: plan})
-		if !s.Minimal || s.After.Operations != 1 {
-			t.Errorf("seed %d: %v, minimal: %v, with %v\n%v", seed, s.After, s.Minimal, s.Result.Values, s.Result.Config.Overrides)
-		}
 	}
 }
 
