@@ -88,7 +88,6 @@ func (g *guesser) take(s *steplist.Step) {
 	if !g.hasTaken(s.ID) {
 		return
 	}
-	g.log.fit.Score += fit
 	if fit == byCause || fit == byCauseAndPlace {
 		g.known[label], g.renamed[s.Label()] = true, label
 	}
@@ -284,10 +283,6 @@ func (g *guesser) isExtra(in *input) bool {
 		isPeriodic := g.names[g.parentOf(in)] == label
 		return in.latest-g.world.Now() < g.Soon && !isPeriodic
 	}
-	fit := &g.log.fit
-	if !slices.Contains(fit.New, label) {
-		fit.New = append(fit.New, label)
-	}
 	return g.IsExtra(label)
 }
 
@@ -332,6 +327,3 @@ func (g *guesser) unusedDraws(given []steplist.Draw, id int) []steplist.Draw {
 	}
 	return nil // the step was skipped, so it has no extras
 }
-
-// Fit returns how well the guess of the list has fitted it to the run.
-func (l *Log) Fit() steplist.Fit { return l.fit }

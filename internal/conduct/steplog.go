@@ -21,7 +21,6 @@ type Log struct {
 
 	taken    []steplist.Taken
 	account  steplist.Account // of a recorded run
-	fit      steplist.Fit     // of a list with a guess
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [Log.ListEnd]

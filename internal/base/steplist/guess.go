@@ -11,9 +11,7 @@ import (
 //
 // A guess only picks among the steps that the [Freedoms] allow. So a wrong one can lose a failure, but can't invent one.
 type Guess struct {
-	// Extras says for new kinds of message whether they are extras. For any other, Seed tosses a coin that says so with
-	// a chance of Percent.
-	Extras  map[string]bool
+	// Seed tosses a coin for each new kind of message, which makes it an extra with a chance of Percent.
 	Seed    uint64
 	Percent uint64
 
@@ -28,13 +26,7 @@ type Guess struct {
 }
 
 // IsExtra reports whether messages with a new name are extras.
-func (g *Guess) IsExtra(name string) bool {
-	isExtra, decided := g.Extras[name]
-	if decided {
-		return isExtra
-	}
-	return g.Toss(name)%100 < g.Percent
-}
+func (g *Guess) IsExtra(name string) bool { return g.Toss(name)%100 < g.Percent }
 
 // Toss returns a random number that depends on the seed and a name.
 func (g *Guess) Toss(name string) uint64 {
@@ -43,10 +35,4 @@ func (g *Guess) Toss(name string) uint64 {
 	// These multiplications spread each bit of the seed over the result, as in SplitMix64.
 	mixed := (hash.Sum64() ^ g.Seed) * 0x9e3779b97f4a7c15
 	return (mixed ^ mixed>>32) * 0xbf58476d1ce4e5b9 >> 32
-}
-
-// A Fit says how well a guess has fitted a list to a run.
-type Fit struct {
-	Score int      // grows with each step that has found its message or timer, and the more, the surer that is
-	New   []string // the new kinds of message, in the order in which they were sent
 }

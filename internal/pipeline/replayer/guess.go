@@ -16,50 +16,20 @@ import (
 )
 
 // A list of steps holds causes, and hardly any times. So it outlives most changes of the code, if it is played with the right
-// guesses about what is new. Those about names can be judged by how well the list then fits, and the search keeps the best.
-// Those about time and load can't, and each run draws them anew.
-
-// A reading is the part of a guess that is about names.
-type reading struct {
-	list  int // among the ways to number its nodes
-	guess steplist.Guess
-	fit   steplist.Fit // of the latest run with it
-}
+// guesses about what is new. There are few of those, so each run draws its own.
 
 // playGuesses plays the list until a run fails. Lists has it with each numbering of its nodes, the most likely first.
+// Each of those is played once as it is, and the one of which most steps apply gets the other runs.
 func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) error {
-	// Every other run leaves out the waits of the list, if it has any. Its fit can only be compared with that of its like.
-	var bests [2]reading
-	waits := waitsOf(s.Listed.List)
+	best, mostApplied := lists[0], 0
 	var events uint64
 	for run := 0; run < b.runs && (events < b.events || run < leastGuesses) && s.found == nil; run++ {
-		isGuess := run >= len(lists) // each has been played as it is
-		hurries := isGuess && len(waits) > 0 && (run-len(lists))%2 == 0
-		best := &bests[0]
-		if hurries {
-			best = &bests[1]
+		var config runner.Config
+		if run < len(lists) {
+			config = lists[run].guessed(steplist.Guess{})
+		} else {
+			config = best.nthGuess(run-len(lists), choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses"))
 		}
-		if run == len(lists) {
-			bests[1].list = bests[0].list
-		}
-
-		draw := choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses")
-		next := reading{list: run}
-		if isGuess {
-			next = nextReading(*best, draw)
-		}
-		config := lists[next.list].guessed(next.guess)
-		if hurries {
-			config.Steps.Steps = slices.DeleteFunc(slices.Clone(config.Steps.Steps), func(s steplist.Step) bool { return waits[s.ID] })
-		}
-		narrows := isGuess && run-len(lists) < len(narrowings)
-		if narrows {
-			config = lists[best.list].guessed(steplist.Guess{})
-			narrowTimeouts(config.Steps, narrowings[run-len(lists)])
-		} else if isGuess {
-			config = withOtherTiming(config, draw)
-		}
-
 		result, err := s.how.executor().Try(ctx, config)
 		if err := fatal(ctx, err); err != nil {
 			return err
@@ -69,11 +39,10 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		}
 		s.guesses++
 		events += result.Counts.Events
-		s.applied = max(s.applied, len(s.Listed.List)-len(skippedOf(s.Listed.List, result)))
-		next.fit = conduct.Of(result.World).Fit()
-		isBetter := next.fit.Score > best.fit.Score || isGuess && next.fit.Score == best.fit.Score
-		if isBetter && !narrows { // which has not tried the reading
-			*best = next
+		applied := len(s.Listed.List) - len(skippedOf(s.Listed.List, result))
+		s.applied = max(s.applied, applied)
+		if run < len(lists) && applied > mostApplied {
+			best, mostApplied = lists[run], applied
 		}
 		if s.fails(result.Violations) {
 			s.found = s.withoutGuess(ctx, result)
@@ -82,6 +51,40 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		s.showProgress()
 	}
 	return ctx.Err()
+}
+
+// nthGuess returns a run of the list with guesses about new names, other timeouts and another workload.
+func (r savedRun) nthGuess(n int, draw *choice.Stream) runner.Config {
+	if n < len(narrowings) {
+		config := r.guessed(steplist.Guess{})
+		narrowTimeouts(config.Steps, narrowings[n])
+		return config
+	}
+	config := r.guessed(steplist.Guess{
+		Seed:    draw.N(1 << 62),
+		Percent: []uint64{0, 50, 50, 100}[draw.N(4)],
+		Soon:    []time.Duration{0, 1, 2, 4, 8, 16, 32, 64}[draw.N(8)] * time.Millisecond,
+		Patient: draw.N(2) == 0,
+	})
+	list := config.Steps
+	if n%2 == 0 {
+		waits := waitsOf(list.Steps)
+		list.Steps = slices.DeleteFunc(slices.Clone(list.Steps), func(s steplist.Step) bool { return waits[s.ID] })
+	}
+	if draw.N(2) == 0 {
+		list.Guess.Lag = time.Millisecond << draw.N(8)
+	}
+	// The failure has not needed these faults. But with other timeouts it may, to keep the order of its steps.
+	if draw.N(4) > 0 {
+		list.Without = nil
+	}
+	if draw.N(2) == 0 {
+		repeatOperations(list, 1+int(draw.N(4)))
+		config.Seed, config.Choices, config.Overrides = draw.N(1<<32), seeded(config.Choices), nil
+		config.Parameters = maps.Clone(config.Parameters)
+		delete(config.Parameters, "operations") // which the shrinker may have lowered
+	}
+	return config
 }
 
 // waitsOf returns the IDs of the steps in which a list only waits: a timer fires again and again, and no other step comes of
@@ -117,58 +120,11 @@ func waitsOf(list []steplist.Step) map[int]bool {
 	return waits
 }
 
-// nextReading returns the best reading so far, one that differs from it in a single guess, or an entirely new one.
-func nextReading(best reading, draw *choice.Stream) reading {
-	drawSoon := func() time.Duration { return []time.Duration{0, 1, 2, 4, 8, 16, 32, 64}[draw.N(8)] * time.Millisecond }
-	next := reading{list: best.list, guess: best.guess}
-	switch draw.N(6) {
-	case 0, 1:
-		next.guess = steplist.Guess{
-			Seed: draw.N(1 << 62), Percent: []uint64{0, 50, 50, 100}[draw.N(4)], Soon: drawSoon(), Patient: draw.N(2) == 0,
-		}
-	case 2, 3:
-		if len(best.fit.New) == 0 {
-			break
-		}
-		name := best.fit.New[draw.N(uint64(len(best.fit.New)))]
-		next.guess.Extras = map[string]bool{}
-		maps.Copy(next.guess.Extras, best.guess.Extras)
-		next.guess.Extras[name] = !best.guess.IsExtra(name)
-	case 4:
-		next.guess.Soon = drawSoon()
-	}
-	return next
-}
-
 // guessed returns the run of the list with a guess.
 func (r savedRun) guessed(guess steplist.Guess) runner.Config {
 	config := r.Reported()
 	config.Steps.Guess = &guess
 	return config
-}
-
-// withOtherTiming fits a run to timeouts and workloads that may have changed.
-func withOtherTiming(c runner.Config, draw *choice.Stream) runner.Config {
-	list := c.Steps
-	list.Steps = slices.Clone(list.Steps)
-	if draw.N(2) == 0 {
-		list.Guess.Lag = time.Millisecond << draw.N(8)
-	}
-	// The failure has not needed these faults. But with other timeouts it may, to keep the order of its steps.
-	if draw.N(4) > 0 {
-		list.Without = nil
-	}
-	stretch := steplist.Time(draw.N(4))
-	for i := range list.Steps {
-		list.Steps[i].At *= stretch
-	}
-	if draw.N(2) == 0 {
-		repeatOperations(list, 1+int(draw.N(4)))
-		c.Seed, c.Choices, c.Overrides = draw.N(1<<32), seeded(c.Choices), nil
-		c.Parameters = maps.Clone(c.Parameters)
-		delete(c.Parameters, "operations") // which the shrinker may have lowered
-	}
-	return c
 }
 
 // narrowings are the percentages for [narrowTimeouts]. Each is tried alone, since other guesses would disturb the order that

@@ -152,26 +152,21 @@ func TestListOutlivesChangesOfTheCode(t *testing.T) {
 			*e = edition{renamed: true, enveloped: true, handshake: true, monitor: true, lock: "safe", property: "open", timeout: time.Millisecond}
 		},
 	} {
-		for _, hasNames := range []bool{true, false} {
-			repro := savedCombination(t)
-			if !hasNames { // as in a file before version 6
-				repro.Nodes = nil
-			}
-			today := firstEdition
-			change(&today)
-			replay := renew(t, repro, today.scenario())
-			if replay.Result.Verdict != checkers.Violated {
-				t.Errorf("%s, with names of nodes %t: the file %s", name, hasNames, replay.Conclusion())
-			}
-			if replay.Result.Config.Steps.Guess != nil {
-				t.Errorf("%s: the run that fails can't be saved", name)
-			}
+		repro := savedCombination(t)
+		today := firstEdition
+		change(&today)
+		replay := renew(t, repro, today.scenario())
+		if replay.Result.Verdict != checkers.Violated {
+			t.Errorf("%s: the file %s", name, replay.Conclusion())
+		}
+		if replay.Result.Config.Steps.Guess != nil {
+			t.Errorf("%s: the run that fails can't be saved", name)
+		}
 
-			today.fixed = true
-			replay = renew(t, repro, today.scenario())
-			if !replay.Fixed() {
-				t.Errorf("%s and a fix, with names of nodes %t: the file %s", name, hasNames, replay.Conclusion())
-			}
+		today.fixed = true
+		replay = renew(t, repro, today.scenario())
+		if !replay.Fixed() {
+			t.Errorf("%s and a fix: the file %s", name, replay.Conclusion())
 		}
 	}
 }

@@ -3,15 +3,15 @@ package replayer
 import (
 	"context"
 	"fmt"
-	"seedbed.example/internal/base/steplist"
+	"slices"
+	"strings"
+
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
-	"slices"
-	"strings"
 )
 
 // Faults and steps have the numbers of their nodes, which change when the world gets another node before them.
@@ -29,12 +29,11 @@ func (n numbering) of(saved int) int {
 
 // renumberings returns the saved run with each likely numbering of its nodes in a world, the most likely first.
 func (r savedRun) renumberings(ctx context.Context, how Options, w *engine.World) (all []savedRun) {
-	today := runspec.NodeNames(w)
-	numberings := numberingsByName(r.Nodes, today)
-	if r.Nodes == nil {
-		numberings = r.shiftedNumberings(w, len(today))
+	if r.Nodes == nil { // the file has no names
+		return []savedRun{r}
 	}
-	for _, n := range numberings {
+	today := runspec.NodeNames(w)
+	for _, n := range numberingsByName(r.Nodes, today) {
 		all = append(all, r.renumbered(n, today).withSavedDraws(ctx, how, r.oldNames(n, today)))
 	}
 	return all
@@ -132,48 +131,9 @@ func numberingsByName(saved, today []string) (all []numbering) {
 	return all
 }
 
-// shiftedNumberings is for a file without names. After its own numbers come those with up to two nodes more, or one less, at
-// some place. Only a list can tell which of them fits.
-func (r savedRun) shiftedNumberings(w *engine.World, nodes int) []numbering {
-	all := []numbering{nil}
-	if r.Listed == nil {
-		return all
-	}
-	var used []int
-	for _, s := range r.Listed.List {
-		used = append(used, s.Node, s.From)
-	}
-	slices.Sort(used)
-	used = slices.DeleteFunc(slices.Compact(used), func(node int) bool { return node == 0 })
-
-	for _, shift := range []int{1, 2, -1} {
-		for _, first := range used {
-			n := make(numbering, 1+used[len(used)-1])
-			for node := range n {
-				n[node] = node
-				if node >= first {
-					n[node] += shift
-				}
-			}
-			collides := shift < 0 && (first == 1 || slices.Contains(used, first-1))
-			if !collides && n[len(n)-1] <= nodes && keepsClients(r.Listed.List, n, w) {
-				all = append(all, n)
-			}
-		}
-	}
-	return all
-}
-
-// keepsClients reports whether a numbering gives all operations of a list to clients.
-func keepsClients(list []steplist.Step, n numbering, w *engine.World) bool {
-	return !slices.ContainsFunc(list, func(s steplist.Step) bool {
-		return s.Do == steplist.Operation && w.Client(sim.NodeID(n.of(s.Node))) == 0
-	})
-}
-
 // renumbered returns the saved run for nodes with today's names. It returns r itself if nothing changes.
 func (r savedRun) renumbered(n numbering, today []string) savedRun {
-	if n == nil || slices.Equal(r.Nodes, today) {
+	if slices.Equal(r.Nodes, today) {
 		return r
 	}
 	// The subject of a choice begins with the name of its node, or with the numbers of a link.
