@@ -3,6 +3,7 @@ package historyfile
 import (
 	"fmt"
 	"math"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -22,7 +23,8 @@ const (
 )
 
 func (c *jsonClock) read(v *value) (time.Duration, error) {
-	ns, isNumber := parseInteger(v.text)
+	ns, err := strconv.ParseInt(string(v.text), 10, 64)
+	isNumber := err == nil
 	at, notation := time.Duration(ns), inNanoseconds
 	if !isNumber {
 		var t time.Time
