@@ -19,7 +19,6 @@ type database struct {
 	transactions []transaction
 	objects      []*object
 	named        map[string]int32 // the objects; nothing ranges over it
-	recent       [256]int32       // the objects that were last looked up, by their codes
 
 	writes  groups[write] // of each transaction, in the order of its steps
 	changed groups[int32] // the objects that each transaction changes
@@ -121,17 +120,12 @@ func (d *database) addSteps(operations []history.Operation) {
 
 // objectNamed returns the object with a name, which may be a new one.
 func (d *database) objectNamed(name string) int32 {
-	recent := &d.recent[codeOf(name)%code(len(d.recent))] // which is several times as fast as the map
-	if int(*recent) < len(d.objects) && d.objects[*recent].name == name {
-		return *recent
-	}
 	o, known := d.named[name]
 	if !known {
 		o = int32(len(d.objects))
 		d.named[name] = o
 		d.objects = append(d.objects, &object{name: name, latest: none, local: local{by: none}})
 	}
-	*recent = o
 	return o
 }
 

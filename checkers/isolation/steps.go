@@ -51,14 +51,14 @@ func countSteps(call string) (reads, writes int) {
 // appendSteps appends the steps in a text that the model has accepted, as [history.ParseSteps] finds them.
 func appendSteps(steps []step, text string, object func(name string) int32) []step {
 	for begin := 0; begin < len(text); {
-		part := firstStep(text[begin:])
+		part, _, _ := strings.Cut(text[begin:], ", ")
 		s, name := step{f: history.Read}, "r "
 		if part[0] == 'w' {
 			s.f, name = history.Write, "w "
 		} else if part[0] == 'a' {
 			s.f, name = history.Append, "append "
 		}
-		key, value, found := cutKey(part[len(name):])
+		key, value, found := strings.Cut(part[len(name):], " ")
 		end := begin + len(part)
 		s.object = object(key)
 		s.span = span{int32(end - len(value)), int32(end)}
@@ -67,28 +67,4 @@ func appendSteps(steps []step, text string, object func(name string) int32) []st
 		begin = end + len(", ")
 	}
 	return steps
-}
-
-// firstStep returns a text up to its first comma before a space. It is faster than strings.Cut, which looks for both.
-func firstStep(text string) string {
-	for end := 0; ; end++ {
-		comma := strings.IndexByte(text[end:], ',')
-		if comma < 0 {
-			return text
-		}
-		end += comma
-		if strings.HasPrefix(text[end:], ", ") {
-			return text[:end]
-		}
-	}
-}
-
-// cutKey is strings.Cut at a space, but faster for short keys.
-func cutKey(text string) (key, value string, found bool) {
-	for i := range len(text) {
-		if text[i] == ' ' {
-			return text[:i], text[i+1:], true
-		}
-	}
-	return text, "", false
 }

@@ -142,8 +142,8 @@ func ParseSteps(text string) ([]Step, error) {
 
 // parseStep reads one step, and reports whether it is well formed.
 func parseStep(text string) (s Step, ok bool) {
-	name, rest, _ := cutAtSpace(text)
-	s.Key, s.Value, s.Found = cutAtSpace(rest)
+	name, rest, _ := strings.Cut(text, " ")
+	s.Key, s.Value, s.Found = strings.Cut(rest, " ")
 	switch name {
 	case "r":
 		s.F = Read
@@ -159,14 +159,4 @@ func parseStep(text string) (s Step, ok bool) {
 	}
 	s.Found = s.Found && s.F == Read
 	return s, true
-}
-
-// cutAtSpace is strings.Cut at a space, but faster for short words.
-func cutAtSpace(text string) (word, rest string, found bool) {
-	for i := range len(text) {
-		if text[i] == ' ' {
-			return text[:i], text[i+1:], true
-		}
-	}
-	return text, "", false
 }
