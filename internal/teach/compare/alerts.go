@@ -184,7 +184,7 @@ func alertsComparison() Comparison {
 	const setup = `A service promises that 99.9% of its requests succeed in 30 days. The 0.1% that may fail are its error budget. At a burn rate of 1 the
 budget lasts 30 days, and at 10 it lasts 3 days. In this month there are two outages of some minutes, two slow leaks of half a day or more, three failing
 replicas, and twenty blips of a minute or two. An incident matters if it spends 2% of the budget or more.`
-	return seeded("objectives", "which alert pages for the right things?", setup, func(seed uint64) Report {
+	run := func(seed uint64, _ []string) (Report, error) {
 		results := each(Alerts, func(alert Alert) AlertResult { return RunAlert(alert, seed) })
 		days := FailedByDay(seed)
 		lesson := AlertsLesson(results)
@@ -203,6 +203,10 @@ replicas, and twenty blips of a minute or two. An incident matters if it spends 
 			for _, r := range results {
 				fmt.Fprintf(p.Out, "%-10s  %s alerts a day\n", r.Alert, strings.Join(each(r.Days, func(n int) string { return strings.Replace(fmt.Sprint(min(n, 9)), "0", ".", 1) }), ""))
 			}
-		}}
-	})
+		}}, nil
+	}
+	return Comparison{
+		ID: "objectives", Question: "which alert pages for the right things?", Setup: paragraph(setup), Run: run,
+		Sliders: []Slider{alertsThreshold}, draw: drawAlerts,
+	}
 }

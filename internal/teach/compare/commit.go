@@ -126,16 +126,16 @@ ends them when the shards have waited for 500ms, and %d transactions are committ
 func commitComparison() Comparison {
 	const setup = `Each of three coordinators has two clients, whose transactions append to two of twelve lists in three shards. After a second the first
 coordinator crashes when it has just asked the shards for their votes, and it is down for ten seconds.`
-	return tableComparison("commit", "how long are locks held when a coordinator fails?", setup, func(seed uint64) compared {
-		results := each(CommitProtocols, func(p CommitProtocol) CommitResult { return RunCommit(p, seed, nil) })
-		return compared{
-			results: results, lesson: CommitLesson(results), rows: each(CommitProtocols, func(p CommitProtocol) Row { return Row{p.Name, p.Summary} }),
-			table: func(table io.Writer) {
-				fmt.Fprintf(table, "\tmedian latency before the crash\tlocks held after it\tcommits of the others in 10 s\n")
-				for _, r := range results {
-					fmt.Fprintf(table, "%s\t%s ms\t%v\t%d\n", r.Protocol, milliseconds(r.Median), r.Locked.Round(time.Millisecond), r.Others)
-				}
-			},
-		}
-	})
+	return study[CommitProtocol, CommitResult]{
+		id: "commit", question: "how long are locks held when a coordinator fails?", setup: setup,
+		sliders:  []Slider{commitOutage},
+		variants: CommitProtocols, terms: each(CommitProtocols, func(p CommitProtocol) Row { return Row{p.Name, p.Summary} }),
+		run: RunCommit, lesson: CommitLesson, charts: commitCharts,
+		table: func(table io.Writer, results []CommitResult) {
+			fmt.Fprintf(table, "\tmedian latency before the crash\tlocks held after it\tcommits of the others in 10 s\n")
+			for _, r := range results {
+				fmt.Fprintf(table, "%s\t%s ms\t%v\t%d\n", r.Protocol, milliseconds(r.Median), r.Locked.Round(time.Millisecond), r.Others)
+			}
+		},
+	}.comparison()
 }

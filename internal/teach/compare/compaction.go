@@ -159,23 +159,23 @@ func compactionComparison() Comparison {
 	const setup = `A storage engine (an LSM tree) has one disk. Each of 16 clients sends an operation, and the next one up to 10 ms after the answer. The
 operations are on 2,000 keys with values of 100 bytes: for ten seconds 90% of them are writes, and then 10% for five seconds. The others read a key or, one in
 five, scan ten rows. Tables are compacted at 1 MB a second.`
-	return tableComparison("compaction", "what does it cost to keep a storage engine sorted?", setup, func(seed uint64) compared {
-		results := each(Policies, func(p Policy) PolicyResult { return RunPolicy(p, seed, nil) })
-		return compared{
-			results: results, lesson: PoliciesLesson(results), rows: each(Policies, func(p Policy) Row { return Row{p.Name, p.Summary} }),
-			table: func(table io.Writer) {
-				fmt.Fprintf(table, "\tbytes written\tspace\tblocks a read\tblocks a scan\tstalls\twrites\treads\tscans\n")
-				times := func(percent int) string { return fmt.Sprintf("%.1f", float64(percent)/100) }
-				tail := func(t Tail) string {
-					return strings.Join(each([]time.Duration{t.Median, t.Slow, t.Slowest}, milliseconds), ", ")
-				}
-				for _, r := range results {
-					fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%d, %s\t%s\t%s\t%s\n", r.Policy, times(r.Written), times(r.Space), times(r.Read), times(r.Scanned),
-						r.Stalls, r.Stalled.Round(time.Millisecond), tail(r.Writes), tail(r.Reads), tail(r.Scans))
-				}
-			},
-			legend: `(bytes written: for each byte that clients write; space: for each byte of the data. Stalls: how often writes have waited for a flush or a compaction, and how
+	return study[Policy, PolicyResult]{
+		id: "compaction", question: "what does it cost to keep a storage engine sorted?", setup: setup,
+		sliders:  []Slider{compactionBandwidth, compactionMemtable},
+		variants: Policies, terms: each(Policies, func(p Policy) Row { return Row{p.Name, p.Summary} }),
+		run: RunPolicy, lesson: PoliciesLesson, charts: compactionCharts,
+		table: func(table io.Writer, results []PolicyResult) {
+			fmt.Fprintf(table, "\tbytes written\tspace\tblocks a read\tblocks a scan\tstalls\twrites\treads\tscans\n")
+			times := func(percent int) string { return fmt.Sprintf("%.1f", float64(percent)/100) }
+			tail := func(t Tail) string {
+				return strings.Join(each([]time.Duration{t.Median, t.Slow, t.Slowest}, milliseconds), ", ")
+			}
+			for _, r := range results {
+				fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%d, %s\t%s\t%s\t%s\n", r.Policy, times(r.Written), times(r.Space), times(r.Read), times(r.Scanned),
+					r.Stalls, r.Stalled.Round(time.Millisecond), tail(r.Writes), tail(r.Reads), tail(r.Scans))
+			}
+		},
+		legend: `(bytes written: for each byte that clients write; space: for each byte of the data. Stalls: how often writes have waited for a flush or a compaction, and how
 long together. Writes, reads, scans: latency in ms, median, 99th percentile and maximum, of writes in the first ten seconds and of the others after them.)`,
-		}
-	})
+	}.comparison()
 }

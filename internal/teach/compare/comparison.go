@@ -1,10 +1,7 @@
 package compare
 
 import (
-	"fmt"
 	"io"
-	"slices"
-	"text/tabwriter"
 )
 
 // A Comparison answers a question by running several designs in the same simulation.
@@ -15,6 +12,9 @@ type Comparison struct {
 
 	// Run runs a seed. If only is not empty, it has the prefixes of the names of the designs to run.
 	Run func(seed uint64, only []string) (Report, error)
+
+	Sliders []Slider // the parameters that [Draw] can change
+	draw    drawing
 }
 
 // A Report is the result of a comparison.
@@ -35,46 +35,18 @@ type Row struct{ Name, Text string }
 
 // All returns all comparisons.
 func All() []Comparison {
-	return slices.Concat(
-		each(designComparisons, designComparison.comparison),
-		each(Experiments(), experimentComparison),
-		[]Comparison{
-			alertsComparison(), migrationComparison(), compactionComparison(), shardingComparison(),
-			isolationComparison(), commitComparison(), deliveryComparison(),
-		})
-}
-
-// seeded returns a comparison whose only input is the seed.
-func seeded(id, question, setup string, run func(seed uint64) Report) Comparison {
-	return Comparison{
-		ID: id, Question: question, Setup: paragraph(setup),
-		Run: func(seed uint64, _ []string) (Report, error) { return run(seed), nil },
+	return []Comparison{
+		capComparison(), pacelcComparison(),
+		experimentComparison(retriesExperiment, retriesLoad, retriesTimeout, retriesPause, retriesBudget),
+		experimentComparison(breakerExperiment, breakerLoad, breakerWorkers, breakerPause),
+		experimentComparison(bulkheadExperiment, bulkheadLimit, bulkheadDelay),
+		experimentComparison(deadlinesExperiment, deadlinesLoad, deadlinesShedding),
+		experimentComparison(herdExperiment, herdLoad, herdCapacity),
+		experimentComparison(balancingExperiment, balancingLoad, balancingCapacity),
+		experimentComparison(rolloutExperiment, rolloutLoad, rolloutWork),
+		experimentComparison(identityExperiment, identitySkew, identityOutage),
+		experimentComparison(costExperiment, costStart, costBusy),
+		alertsComparison(), migrationComparison(), compactionComparison(), shardingComparison(),
+		isolationComparison(), commitComparison(), deliveryComparison(),
 	}
-}
-
-// compared is the result of a comparison that prints one table.
-type compared struct {
-	results any   // as JSON
-	rows    []Row // what is compared
-	lesson  string
-	table   func(table io.Writer)
-	legend  string // of its columns
-}
-
-func tableComparison(id, question, setup string, run func(seed uint64) compared) Comparison {
-	return seeded(id, question, setup, func(seed uint64) Report {
-		c := run(seed)
-		object := map[string]any{"comparison": id, "seed": seed, "results": c.results, "lesson": c.lesson}
-		return Report{object, func(p Printer) {
-			fmt.Fprintf(p.Out, "%s\n\n", paragraph(setup))
-			p.Rows(c.rows)
-			fmt.Fprintf(p.Out, "\n%s\n\n", paragraph(c.lesson))
-			table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
-			c.table(table)
-			table.Flush()
-			if c.legend != "" {
-				fmt.Fprintf(p.Out, "\n%s\n", paragraph(c.legend))
-			}
-		}}
-	})
 }

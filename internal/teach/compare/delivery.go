@@ -173,27 +173,27 @@ func deliveryComparison() Comparison {
 	const setup = `Two producers send 4,000 records to a message broker in ten seconds, and two consumers act on them. Each run has one kind of
 fault, or none: a producer, the broker or a consumer crashes five times a second, for 20 ms; 5% of all messages are lost; or a consumer pauses every second for so long
 that its partitions are given to the other one.`
-	return tableComparison("delivery", "how often does a message take effect?", setup, func(seed uint64) compared {
-		results := each(Deliveries, func(d Delivery) DeliveryResult { return RunDelivery(d, seed, nil) })
-		return compared{
-			results: results, lesson: DeliveryLesson(results), rows: each(Deliveries, func(d Delivery) Row { return Row{d.Guarantee.String(), d.Summary} }),
-			table: func(table io.Writer) {
-				fmt.Fprintf(table, "\t%s\n", strings.Join(each(results, func(r DeliveryResult) string { return r.Guarantee }), "\t"))
-				line := func(name string, value func(r DeliveryResult) string) {
-					fmt.Fprintf(table, "%s\t%s\n", name, strings.Join(each(results, value), "\t"))
-				}
-				for i, fault := range DeliveryFaults {
-					line(fault.Name, func(r DeliveryResult) string { return deliveryErrors(r.Faults[i]) })
-				}
-				line("latency", func(r DeliveryResult) string {
-					return milliseconds(r.Latency.Median) + ", " + milliseconds(r.Latency.Slow)
-				})
-				line("messages", func(r DeliveryResult) string { return fmt.Sprintf("%.1f", float64(r.Messages)/100) })
-			},
-			legend: `(latency: in ms, from when a record is written until it has taken effect, median and 99th percentile; messages: for each record;
+	return study[Delivery, DeliveryResult]{
+		id: "delivery", question: "how often does a message take effect?", setup: setup,
+		sliders:  []Slider{deliveryLoss, deliveryCrashes},
+		variants: Deliveries, terms: each(Deliveries, func(d Delivery) Row { return Row{d.Guarantee.String(), d.Summary} }),
+		run: RunDelivery, lesson: DeliveryLesson, charts: deliveryCharts,
+		table: func(table io.Writer, results []DeliveryResult) {
+			fmt.Fprintf(table, "\t%s\n", strings.Join(each(results, func(r DeliveryResult) string { return r.Guarantee }), "\t"))
+			line := func(name string, value func(r DeliveryResult) string) {
+				fmt.Fprintf(table, "%s\t%s\n", name, strings.Join(each(results, value), "\t"))
+			}
+			for i, fault := range DeliveryFaults {
+				line(fault.Name, func(r DeliveryResult) string { return deliveryErrors(r.Faults[i]) })
+			}
+			line("latency", func(r DeliveryResult) string {
+				return milliseconds(r.Latency.Median) + ", " + milliseconds(r.Latency.Slow)
+			})
+			line("messages", func(r DeliveryResult) string { return fmt.Sprintf("%.1f", float64(r.Messages)/100) })
+		},
+		legend: `(latency: in ms, from when a record is written until it has taken effect, median and 99th percentile; messages: for each record;
 both without faults)`,
-		}
-	})
+	}.comparison()
 }
 
 func deliveryErrors(e DeliveryErrors) string {

@@ -8,26 +8,25 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/runner"
 )
 
 // A designComparison runs every design in the same simulation.
-type designComparison struct {
+type designComparison[R any] struct {
 	id, short  string
 	setup      string // of the simulation
-	columns    []Row  // legend of the table
+	sliders    []Slider
+	columns    []Row // legend of the table
 	conclusion string
-	run        func(designs []Design, seed uint64) comparedRows
+	run        func(Design, uint64, Settings) R
+	table      func(Printer, []R)
+	chart      func(Printer, []R)
+	charts     func([]R) []chart.Chart // for [Draw]
 }
 
-// comparedRows are the results of a comparison, one for each design.
-type comparedRows interface {
-	table(p Printer)
-	chart(p Printer)
-}
-
-var designComparisons = []designComparison{
-	{
+func capComparison() Comparison {
+	return designComparison[CAPRow]{
 		id: "cap", short: "what does each design give up during a partition?",
 		setup: `Five replicas in one data center, with a client next to each. For three seconds, a
 partition cuts off two replicas and their clients: the leader, if the design has one,
@@ -43,11 +42,13 @@ and another replica. Clients time out after 300 ms.`,
 with a lease answers reads until the lease expires. Designs that answer on both sides
 return stale reads. They also lose acknowledged writes, unless replicas exchange them
 later. Even then, the last writer wins: of two writes to the same key, one is dropped.`,
-		run: func(designs []Design, seed uint64) comparedRows {
-			return capRows(each(designs, func(d Design) CAPRow { return CAP(d, seed, nil) }))
-		},
-	},
-	{
+		sliders: []Slider{capPartition, capTimeout},
+		run:     CAP, table: capTable, chart: capChart, charts: capCharts,
+	}.comparison()
+}
+
+func pacelcComparison() Comparison {
+	return designComparison[PACELCRow]{
 		id: "pacelc", short: "how much latency does consistency cost without faults?",
 		setup: `Three replicas in three regions, with a client next to each: west, middle and east,
 like the west coast and the east coast of North America, and Europe. A message takes
@@ -63,36 +64,45 @@ to 10% more. The leader and the view service are in the west. There are no fault
 to a leader with a lease. Reads that are fast in every region may be stale. The fewer
 replicas a write waits for, the faster it is, and the easier it is lost in a failure:
 see the comparison cap.`,
-		run: func(designs []Design, seed uint64) comparedRows {
-			return pacelcRows(each(designs, func(d Design) PACELCRow { return PACELC(d, seed, nil) }))
-		},
-	},
+		sliders: []Slider{pacelcDistance},
+		run:     PACELC, table: pacelcTable, chart: pacelcChart, charts: pacelcCharts,
+	}.comparison()
 }
 
-func (one designComparison) comparison() Comparison {
+func (one designComparison[R]) comparison() Comparison {
 	run := func(seed uint64, only []string) (Report, error) {
 		designs, err := designsOf(only)
 		if err != nil {
 			return Report{}, err
 		}
-		rows, lesson := one.run(designs, seed), strings.ReplaceAll(one.conclusion, "\n", " ")
+		rows := each(designs, func(d Design) R { return one.run(d, seed, nil) })
+		lesson := strings.ReplaceAll(one.conclusion, "\n", " ")
 		object := map[string]any{"comparison": one.id, "seed": seed, "designs": rows, "lesson": lesson}
 		return Report{object, func(p Printer) {
 			fmt.Fprintf(p.Out, "%s\n\n", one.setup)
-			rows.table(p)
+			one.table(p, rows)
 			fmt.Fprintln(p.Out)
 			p.Rows(one.columns)
 			fmt.Fprintln(p.Out)
-			rows.chart(p)
+			one.chart(p, rows)
 			if len(only) == 0 { // the conclusion is about all designs
 				fmt.Fprintf(p.Out, "\n%s\n", one.conclusion)
 			}
 			fmt.Fprintf(p.Out, "\n%s\n", p.Bold("Designs:"))
-			p.Rows(each(designs, func(d Design) Row { return Row{d.ID, d.Summary} }))
+			p.Rows(each(designs, Design.term))
 		}}, nil
 	}
-	return Comparison{ID: one.id, Question: one.short, Setup: one.setup, OfDesigns: true, Run: run}
+	figure := study[Design, R]{
+		variants: Designs(), terms: each(Designs(), Design.term),
+		run: one.run, charts: one.charts, lesson: func([]R) string { return one.conclusion },
+	}
+	return Comparison{
+		ID: one.id, Question: one.short, Setup: one.setup, OfDesigns: true, Run: run,
+		Sliders: one.sliders, draw: figure.draw,
+	}
 }
+
+func (d Design) term() Row { return Row{d.ID, d.Summary} }
 
 // designsOf returns the designs whose names begin with one of these prefixes, or
 // all if there are no prefixes.
@@ -116,9 +126,7 @@ func designsOf(only []string) ([]Design, error) {
 	return wanted, nil
 }
 
-type capRows []CAPRow
-
-func (rows capRows) table(p Printer) {
+func capTable(p Printer, rows []CAPRow) {
 	table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "\tlinearizable\twrites lost\tstale reads\tstale by\tdiffer\tPA or PC")
 	for _, r := range rows {
@@ -128,7 +136,7 @@ func (rows capRows) table(p Printer) {
 	table.Flush()
 }
 
-func (rows capRows) chart(p Printer) {
+func capChart(p Printer, rows []CAPRow) {
 	table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "answered during the partition\tminority: reads\tminority: writes\tmajority: reads\tmajority: writes")
 	for _, r := range rows {
@@ -139,9 +147,7 @@ func (rows capRows) chart(p Printer) {
 	table.Flush()
 }
 
-type pacelcRows []PACELCRow
-
-func (rows pacelcRows) table(p Printer) {
+func pacelcTable(p Printer, rows []PACELCRow) {
 	table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "\treads\twrites\tstale reads\tstale by\tlinearizable\tEL or EC")
 	for _, r := range rows {
@@ -151,7 +157,7 @@ func (rows pacelcRows) table(p Printer) {
 	table.Flush()
 }
 
-func (rows pacelcRows) chart(p Printer) {
+func pacelcChart(p Printer, rows []PACELCRow) {
 	longest := time.Duration(1)
 	for _, r := range rows {
 		longest = max(longest, Mean(r.Reads), Mean(r.Writes))

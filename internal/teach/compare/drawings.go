@@ -2,53 +2,24 @@ package compare
 
 import (
 	"math"
-	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/protocols/transaction"
 )
-
-// drawings returns the drawing of each comparison, by its ID.
-func drawings() map[string]drawing {
-	return map[string]drawing{
-		"cap":        {[]Slider{capPartition, capTimeout}, drawCAP},
-		"pacelc":     {[]Slider{pacelcDistance}, drawPACELC},
-		"retries":    experimentDrawing(retriesExperiment, retriesLoad, retriesTimeout, retriesPause, retriesBudget),
-		"breaker":    experimentDrawing(breakerExperiment, breakerLoad, breakerWorkers, breakerPause),
-		"bulkhead":   experimentDrawing(bulkheadExperiment, bulkheadLimit, bulkheadDelay),
-		"deadlines":  experimentDrawing(deadlinesExperiment, deadlinesLoad, deadlinesShedding),
-		"herd":       experimentDrawing(herdExperiment, herdLoad, herdCapacity),
-		"balancing":  experimentDrawing(balancingExperiment, balancingLoad, balancingCapacity),
-		"rollout":    experimentDrawing(rolloutExperiment, rolloutLoad, rolloutWork),
-		"identity":   experimentDrawing(identityExperiment, identitySkew, identityOutage),
-		"cost":       experimentDrawing(costExperiment, costStart, costBusy),
-		"objectives": {[]Slider{alertsThreshold}, drawAlerts},
-		"migration":  {[]Slider{migrationCrashes, migrationRows}, drawMigration},
-		"compaction": {[]Slider{compactionBandwidth, compactionMemtable}, drawCompaction},
-		"sharding":   {[]Slider{shardingBandwidth}, drawSharding},
-		"isolation":  {[]Slider{isolationClients, isolationLists}, drawIsolation},
-		"commit":     {[]Slider{commitOutage}, drawCommit},
-		"delivery":   {[]Slider{deliveryLoss, deliveryCrashes}, drawDelivery},
-	}
-}
 
 func inMilliseconds(d time.Duration) float64 { return ratio(d, time.Millisecond) }
 
-func experimentDrawing(experiment func(Settings) Experiment, sliders ...Slider) drawing {
-	return drawing{sliders, func(seed uint64, set Settings, show func(Figure)) {
-		e := experiment(set)
-		study[Variant, Series]{
-			variants: e.Variants, terms: each(e.Variants, func(v Variant) Row { return Row{v.Name, v.Summary} }),
-			run:     func(v Variant) Series { return e.Run(v, seed) },
-			charts:  e.charts,
-			periods: each(e.Events, func(v Event) Period { return Period{v.Name, v.From.Seconds(), v.To.Seconds()} }),
-			lesson: func(all []Series) string {
-				return e.Lesson(each(all, func(s Series) Result { return e.Sum(&s) }))
-			},
-		}.draw(show)
-	}}
+func (e *Experiment) draw(seed uint64, show func(Figure)) {
+	study[Variant, Series]{
+		variants: e.Variants, terms: each(e.Variants, func(v Variant) Row { return Row{v.Name, v.Summary} }),
+		run:     func(v Variant, seed uint64, _ Settings) Series { return e.Run(v, seed) },
+		charts:  e.charts,
+		periods: each(e.Events, func(v Event) Period { return Period{v.Name, v.From.Seconds(), v.To.Seconds()} }),
+		lesson: func(all []Series) string {
+			return e.Lesson(each(all, func(s Series) Result { return e.Sum(&s) }))
+		},
+	}.draw(seed, nil, show)
 }
 
 // charts returns the lines of an experiment, second by second.
@@ -81,44 +52,30 @@ func (e *Experiment) charts(all []Series) []chart.Chart {
 	}
 }
 
-// drawDesigns draws one of the designComparisons.
-func drawDesigns[R any](id string, run func(Design) R, charts func([]R) []chart.Chart, show func(Figure)) {
-	i := slices.IndexFunc(designComparisons, func(c designComparison) bool { return c.id == id })
-	study[Design, R]{
-		variants: Designs(), terms: each(Designs(), func(d Design) Row { return Row{d.ID, d.Summary} }),
-		run: run, charts: charts, lesson: func([]R) string { return designComparisons[i].conclusion },
-	}.draw(show)
-}
-
-func drawCAP(seed uint64, set Settings, show func(Figure)) {
+func capCharts(all []CAPRow) []chart.Chart {
 	type q = quantity[CAPRow]
 	name := func(r CAPRow) string { return r.Design }
 	answered := func(a Answers) float64 { return ratio(100*(a.ReadsAnswered+a.WritesAnswered), a.Reads+a.Writes) }
-	drawDesigns("cap", func(d Design) CAPRow { return CAP(d, seed, set) }, func(all []CAPRow) []chart.Chart {
-		return []chart.Chart{
-			bars("Operations answered during the partition", "%", all, name,
-				q{"minority", func(r CAPRow) float64 { return answered(r.Minority) }},
-				q{"majority", func(r CAPRow) float64 { return answered(r.Majority) }}),
-			bars("Stale reads and lost writes", "%", all, name,
-				q{"stale reads", func(r CAPRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }},
-				q{"lost writes", func(r CAPRow) float64 { return ratio(100*r.Missing, r.Acknowledged) }}),
-		}
-	}, show)
+	return []chart.Chart{
+		bars("Operations answered during the partition", "%", all, name,
+			q{"minority", func(r CAPRow) float64 { return answered(r.Minority) }},
+			q{"majority", func(r CAPRow) float64 { return answered(r.Majority) }}),
+		bars("Stale reads and lost writes", "%", all, name,
+			q{"stale reads", func(r CAPRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }},
+			q{"lost writes", func(r CAPRow) float64 { return ratio(100*r.Missing, r.Acknowledged) }}),
+	}
 }
 
-func drawPACELC(seed uint64, set Settings, show func(Figure)) {
+func pacelcCharts(all []PACELCRow) []chart.Chart {
 	type q = quantity[PACELCRow]
 	name := func(r PACELCRow) string { return r.Design }
-	drawDesigns("pacelc", func(d Design) PACELCRow { return PACELC(d, seed, set) },
-		func(all []PACELCRow) []chart.Chart {
-			return []chart.Chart{
-				bars("Median latency, mean of the regions", "ms", all, name,
-					q{"reads", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Reads)) }},
-					q{"writes", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Writes)) }}),
-				bars("Stale reads", "%", all, name,
-					q{"reads", func(r PACELCRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }}),
-			}
-		}, show)
+	return []chart.Chart{
+		bars("Median latency, mean of the regions", "ms", all, name,
+			q{"reads", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Reads)) }},
+			q{"writes", func(r PACELCRow) float64 { return inMilliseconds(Mean(r.Writes)) }}),
+		bars("Stale reads", "%", all, name,
+			q{"reads", func(r PACELCRow) float64 { return ratio(100*r.Staleness.Stale, r.Staleness.Reads) }}),
+	}
 }
 
 func drawAlerts(seed uint64, set Settings, show func(Figure)) {
@@ -128,7 +85,7 @@ func drawAlerts(seed uint64, set Settings, show func(Figure)) {
 	study[Alert, AlertResult]{
 		variants: Alerts, terms: each(Alerts, func(a Alert) Row { return Row{a.Name, a.Summary} }),
 		lesson: AlertsLesson,
-		run: func(a Alert) AlertResult {
+		run: func(a Alert, seed uint64, _ Settings) AlertResult {
 			a.Conditions = each(a.Conditions, func(windows []Window) []Window { return each(windows, scaled) })
 			return RunAlert(a, seed)
 		},
@@ -150,128 +107,89 @@ func drawAlerts(seed uint64, set Settings, show func(Figure)) {
 				{Title: "Alerts on each day", X: days, Y: chart.Axis{Unit: "alerts"}, Series: alerts},
 			}
 		},
-	}.draw(show)
+	}.draw(seed, set, show)
 }
 
-func drawMigration(seed uint64, set Settings, show func(Figure)) {
+func migrationCharts(all []MigrationResult) []chart.Chart {
 	type q = quantity[MigrationResult]
 	name := func(r MigrationResult) string { return r.Migration }
-	study[Migration, MigrationResult]{
-		variants: Migrations, terms: each(Migrations, func(m Migration) Row { return Row{m.Name, m.Summary} }),
-		run: func(m Migration) MigrationResult { return RunMigration(m, seed, set) }, lesson: MigrationLesson,
-		charts: func(all []MigrationResult) []chart.Chart {
-			return []chart.Chart{
-				bars("Rows that differ at the end", "rows", all, name,
-					q{"rows", func(r MigrationResult) float64 { return float64(r.Differ) }}),
-				bars("Rows written, and acknowledged writes", "in all", all, name,
-					q{"rows", func(r MigrationResult) float64 { return float64(r.Rows) }},
-					q{"writes", func(r MigrationResult) float64 { return float64(r.Writes) }}),
-			}
-		},
-	}.draw(show)
+	return []chart.Chart{
+		bars("Rows that differ at the end", "rows", all, name,
+			q{"rows", func(r MigrationResult) float64 { return float64(r.Differ) }}),
+		bars("Rows written, and acknowledged writes", "in all", all, name,
+			q{"rows", func(r MigrationResult) float64 { return float64(r.Rows) }},
+			q{"writes", func(r MigrationResult) float64 { return float64(r.Writes) }}),
+	}
 }
 
-func drawCompaction(seed uint64, set Settings, show func(Figure)) {
+func compactionCharts(all []PolicyResult) []chart.Chart {
 	type q = quantity[PolicyResult]
 	name := func(r PolicyResult) string { return r.Policy }
-	study[Policy, PolicyResult]{
-		variants: Policies, terms: each(Policies, func(p Policy) Row { return Row{p.Name, p.Summary} }),
-		run: func(p Policy) PolicyResult { return RunPolicy(p, seed, set) }, lesson: PoliciesLesson,
-		charts: func(all []PolicyResult) []chart.Chart {
-			return []chart.Chart{
-				bars("Amplification", "times", all, name,
-					q{"bytes written", func(r PolicyResult) float64 { return ratio(r.Written, 100) }},
-					q{"space", func(r PolicyResult) float64 { return ratio(r.Space, 100) }}),
-				bars("Blocks read", "blocks", all, name,
-					q{"by a read", func(r PolicyResult) float64 { return ratio(r.Read, 100) }},
-					q{"by a scan", func(r PolicyResult) float64 { return ratio(r.Scanned, 100) }}),
-				bars("Time that writes have stalled", "ms", all, name,
-					q{"stalled", func(r PolicyResult) float64 { return inMilliseconds(r.Stalled) }}),
-				bars("Latency, 99th percentile", "ms", all, name,
-					q{"writes", func(r PolicyResult) float64 { return inMilliseconds(r.Writes.Slow) }},
-					q{"reads", func(r PolicyResult) float64 { return inMilliseconds(r.Reads.Slow) }},
-					q{"scans", func(r PolicyResult) float64 { return inMilliseconds(r.Scans.Slow) }}),
-			}
-		},
-	}.draw(show)
+	return []chart.Chart{
+		bars("Amplification", "times", all, name,
+			q{"bytes written", func(r PolicyResult) float64 { return ratio(r.Written, 100) }},
+			q{"space", func(r PolicyResult) float64 { return ratio(r.Space, 100) }}),
+		bars("Blocks read", "blocks", all, name,
+			q{"by a read", func(r PolicyResult) float64 { return ratio(r.Read, 100) }},
+			q{"by a scan", func(r PolicyResult) float64 { return ratio(r.Scanned, 100) }}),
+		bars("Time that writes have stalled", "ms", all, name,
+			q{"stalled", func(r PolicyResult) float64 { return inMilliseconds(r.Stalled) }}),
+		bars("Latency, 99th percentile", "ms", all, name,
+			q{"writes", func(r PolicyResult) float64 { return inMilliseconds(r.Writes.Slow) }},
+			q{"reads", func(r PolicyResult) float64 { return inMilliseconds(r.Reads.Slow) }},
+			q{"scans", func(r PolicyResult) float64 { return inMilliseconds(r.Scans.Slow) }}),
+	}
 }
 
-func drawSharding(seed uint64, set Settings, show func(Figure)) {
+func shardingCharts(all []ShardingResult) []chart.Chart {
 	type q = quantity[ShardingResult]
 	name := func(r ShardingResult) string { return r.Sharding }
-	study[Sharding, ShardingResult]{
-		variants: Shardings, terms: each(Shardings, func(s Sharding) Row { return Row{s.Name, s.Summary} }),
-		run: func(s Sharding) ShardingResult { return RunSharding(s, seed, set) }, lesson: ShardingLesson,
-		charts: func(all []ShardingResult) []chart.Chart {
-			return []chart.Chart{
-				bars("Keys moved", "%", all, name,
-					q{"keys", func(r ShardingResult) float64 { return float64(r.Moved) }}),
-				bars("Length of the move", "s", all, name,
-					q{"time", func(r ShardingResult) float64 { return ratio(r.Took, time.Second) }}),
-				bars("Load of the busiest server", "% of the mean", all, name,
-					q{"equal keys", func(r ShardingResult) float64 { return float64(r.Load) }},
-					q{"popular keys", func(r ShardingResult) float64 { return float64(r.HotLoad) }}),
-				bars("Latency, 99th percentile", "ms", all, name,
-					q{"before the move", func(r ShardingResult) float64 { return inMilliseconds(r.Before) }},
-					q{"during it", func(r ShardingResult) float64 { return inMilliseconds(r.During) }}),
-			}
-		},
-	}.draw(show)
+	return []chart.Chart{
+		bars("Keys moved", "%", all, name,
+			q{"keys", func(r ShardingResult) float64 { return float64(r.Moved) }}),
+		bars("Length of the move", "s", all, name,
+			q{"time", func(r ShardingResult) float64 { return ratio(r.Took, time.Second) }}),
+		bars("Load of the busiest server", "% of the mean", all, name,
+			q{"equal keys", func(r ShardingResult) float64 { return float64(r.Load) }},
+			q{"popular keys", func(r ShardingResult) float64 { return float64(r.HotLoad) }}),
+		bars("Latency, 99th percentile", "ms", all, name,
+			q{"before the move", func(r ShardingResult) float64 { return inMilliseconds(r.Before) }},
+			q{"during it", func(r ShardingResult) float64 { return inMilliseconds(r.During) }}),
+	}
 }
 
-func drawIsolation(seed uint64, set Settings, show func(Figure)) {
+func isolationCharts(all []IsolationRow) []chart.Chart {
 	name := func(r IsolationRow) string { return strings.ReplaceAll(r.Level, "-", " ") }
-	study[string, IsolationRow]{
-		variants: transaction.Levels(), terms: each(Anomalies, func(a Anomaly) Row { return Row{a.Name, a.Summary} }),
-		run:    func(level string) IsolationRow { return Isolation(level, seed, set) },
-		lesson: func([]IsolationRow) string { return IsolationLesson },
-		charts: func(all []IsolationRow) []chart.Chart {
-			return each(Anomalies, func(a Anomaly) chart.Chart {
-				found := func(r IsolationRow) float64 { return ratio(100*r.Found[a.Name], r.Runs) }
-				return bars("Runs with a "+a.Name, "%", all, name, quantity[IsolationRow]{"runs", found})
-			})
-		},
-	}.draw(show)
+	return each(Anomalies, func(a Anomaly) chart.Chart {
+		found := func(r IsolationRow) float64 { return ratio(100*r.Found[a.Name], r.Runs) }
+		return bars("Runs with a "+a.Name, "%", all, name, quantity[IsolationRow]{"runs", found})
+	})
 }
 
-func drawCommit(seed uint64, set Settings, show func(Figure)) {
+func commitCharts(all []CommitResult) []chart.Chart {
 	type q = quantity[CommitResult]
 	name := func(r CommitResult) string { return r.Protocol }
-	study[CommitProtocol, CommitResult]{
-		variants: CommitProtocols, lesson: CommitLesson,
-		terms: each(CommitProtocols, func(p CommitProtocol) Row { return Row{p.Name, p.Summary} }),
-		run:   func(p CommitProtocol) CommitResult { return RunCommit(p, seed, set) },
-		charts: func(all []CommitResult) []chart.Chart {
-			return []chart.Chart{
-				bars("Locks held after the crash", "s", all, name,
-					q{"time", func(r CommitResult) float64 { return ratio(r.Locked, time.Second) }}),
-				bars("Commits of the other coordinators during the outage", "commits", all, name,
-					q{"commits", func(r CommitResult) float64 { return float64(r.Others) }}),
-				bars("Median latency before the crash", "ms", all, name,
-					q{"latency", func(r CommitResult) float64 { return inMilliseconds(r.Median) }}),
-			}
-		},
-	}.draw(show)
+	return []chart.Chart{
+		bars("Locks held after the crash", "s", all, name,
+			q{"time", func(r CommitResult) float64 { return ratio(r.Locked, time.Second) }}),
+		bars("Commits of the other coordinators during the outage", "commits", all, name,
+			q{"commits", func(r CommitResult) float64 { return float64(r.Others) }}),
+		bars("Median latency before the crash", "ms", all, name,
+			q{"latency", func(r CommitResult) float64 { return inMilliseconds(r.Median) }}),
+	}
 }
 
-func drawDelivery(seed uint64, set Settings, show func(Figure)) {
-	study[Delivery, DeliveryResult]{
-		variants: Deliveries, lesson: DeliveryLesson,
-		terms: each(Deliveries, func(d Delivery) Row { return Row{d.Guarantee.String(), d.Summary} }),
-		run:   func(d Delivery) DeliveryResult { return RunDelivery(d, seed, set) },
-		charts: func(all []DeliveryResult) []chart.Chart {
-			byFault := func(title string, of func(DeliveryErrors) float64) chart.Chart {
-				names := each(DeliveryFaults, func(f DeliveryFault) string { return f.Name })
-				return categories(title, "records", names,
-					each(all, func(r DeliveryResult) chart.Series { return series(r.Guarantee, each(r.Faults, of)) }))
-			}
-			name := func(r DeliveryResult) string { return r.Guarantee }
-			median := func(r DeliveryResult) float64 { return inMilliseconds(r.Latency.Median) }
-			return []chart.Chart{
-				byFault("Records lost", func(e DeliveryErrors) float64 { return float64(e.Lost) }),
-				byFault("Records that take effect twice", func(e DeliveryErrors) float64 { return float64(e.Doubled) }),
-				bars("Median latency without faults", "ms", all, name, quantity[DeliveryResult]{"latency", median}),
-			}
-		},
-	}.draw(show)
+func deliveryCharts(all []DeliveryResult) []chart.Chart {
+	byFault := func(title string, of func(DeliveryErrors) float64) chart.Chart {
+		names := each(DeliveryFaults, func(f DeliveryFault) string { return f.Name })
+		return categories(title, "records", names,
+			each(all, func(r DeliveryResult) chart.Series { return series(r.Guarantee, each(r.Faults, of)) }))
+	}
+	name := func(r DeliveryResult) string { return r.Guarantee }
+	median := func(r DeliveryResult) float64 { return inMilliseconds(r.Latency.Median) }
+	return []chart.Chart{
+		byFault("Records lost", func(e DeliveryErrors) float64 { return float64(e.Lost) }),
+		byFault("Records that take effect twice", func(e DeliveryErrors) float64 { return float64(e.Doubled) }),
+		bars("Median latency without faults", "ms", all, name, quantity[DeliveryResult]{"latency", median}),
+	}
 }

@@ -199,12 +199,3 @@ func share(seconds []Second) int {
 	}
 	return (100*good + sent/2) / max(sent, 1)
 }
-
-// Experiments returns all experiments.
-func Experiments() []Experiment {
-	return []Experiment{
-		retriesExperiment(nil), breakerExperiment(nil), bulkheadExperiment(nil), deadlinesExperiment(nil),
-		herdExperiment(nil), balancingExperiment(nil), rolloutExperiment(nil), identityExperiment(nil),
-		costExperiment(nil),
-	}
-}

@@ -48,7 +48,7 @@ func TestLessonsAreTrueForAnySeed(t *testing.T) {
 	if testing.Short() {
 		seeds = 1
 	}
-	for _, e := range Experiments() {
+	for _, e := range experiments() {
 		for seed := range seeds {
 			var results []Result
 			for _, v := range e.Variants {
@@ -88,7 +88,7 @@ func TestMigrations(t *testing.T) {
 }
 
 func TestSameSeedGivesTheSameSeries(t *testing.T) {
-	for _, e := range Experiments() {
+	for _, e := range experiments() {
 		v := e.Variants[len(e.Variants)-1]
 		e.Length = sweep.Or(e.Events[0].From+2*time.Second, e.Length)
 		if diff := cmp.Diff(e.Run(v, 7), e.Run(v, 7)); diff != "" {
@@ -117,4 +117,13 @@ func lessonAgrees(t *testing.T, r []Result) bool {
 		}
 	}
 	return agrees
+}
+
+// experiments returns all experiments.
+func experiments() []Experiment {
+	return []Experiment{
+		retriesExperiment(nil), breakerExperiment(nil), bulkheadExperiment(nil), deadlinesExperiment(nil),
+		herdExperiment(nil), balancingExperiment(nil), rolloutExperiment(nil), identityExperiment(nil),
+		costExperiment(nil),
+	}
 }

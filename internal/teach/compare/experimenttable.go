@@ -8,8 +8,13 @@ import (
 	"time"
 )
 
-func experimentComparison(e Experiment) Comparison {
-	return seeded(e.ID, e.Question, e.Setup, func(seed uint64) Report {
+func experimentComparison(experiment func(Settings) Experiment, sliders ...Slider) Comparison {
+	e := experiment(nil)
+	draw := func(seed uint64, set Settings, show func(Figure)) {
+		changed := experiment(set)
+		changed.draw(seed, show)
+	}
+	run := func(seed uint64, _ []string) (Report, error) {
 		var series []Series
 		var results []Result
 		for _, v := range e.Variants {
@@ -25,8 +30,9 @@ func experimentComparison(e Experiment) Comparison {
 			p.printResults(e, results)
 			fmt.Fprintln(p.Out)
 			p.printSeries(e, series)
-		}}
-	})
+		}}, nil
+	}
+	return Comparison{ID: e.ID, Question: e.Question, Setup: paragraph(e.Setup), Run: run, Sliders: sliders, draw: draw}
 }
 
 // printResults prints a table with the results that differ between the variants.

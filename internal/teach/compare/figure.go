@@ -25,55 +25,29 @@ type Period struct {
 }
 
 // A drawing makes the figure of a comparison. It calls show with the figure so far: at first, and after each run.
-type drawing struct {
-	sliders []Slider
-	draw    func(seed uint64, set Settings, show func(Figure))
-}
-
-// Sliders returns the parameters of the comparison that [Draw] can change.
-func (c Comparison) Sliders() []Slider { return drawings()[c.ID].sliders }
+type drawing func(seed uint64, set Settings, show func(Figure))
 
 // Draw runs the comparison with this ID. It calls progress with the unfinished figure before each run.
 func Draw(id string, seed uint64, set Settings, progress func(Figure)) (figure Figure, err error) {
-	d, ok := drawings()[id]
-	if !ok {
-		known := each(All(), func(c Comparison) string { return c.ID })
+	all := All()
+	known := each(all, func(c Comparison) string { return c.ID })
+	i := slices.Index(known, id)
+	if i < 0 {
 		return figure, &runner.UnknownError{What: "comparison", Name: id, Known: known}
 	}
-	if err := set.check(d.sliders); err != nil {
+	c := all[i]
+	if err := set.check(c.Sliders); err != nil {
 		return figure, err
 	}
-	d.draw(seed, set, func(f Figure) {
+	c.draw(seed, set, func(f Figure) {
 		if figure = f; f.Done < f.Runs {
 			progress(f)
 		}
 	})
-	if slices.ContainsFunc(d.sliders, func(s Slider) bool { return set.of(s) != s.Default }) {
+	if slices.ContainsFunc(c.Sliders, func(s Slider) bool { return set.of(s) != s.Default }) {
 		figure.Lesson = ""
 	}
 	return figure, nil
-}
-
-// A study runs each of some variants V, and charts their results R.
-type study[V, R any] struct {
-	variants []V
-	terms    []Row
-	periods  []Period
-	run      func(V) R
-	charts   func(results []R) []chart.Chart // of the first variants
-	lesson   func(results []R) string
-}
-
-func (s study[V, R]) draw(show func(Figure)) {
-	figure := Figure{Runs: len(s.variants), Terms: s.terms, Periods: s.periods, Charts: []chart.Chart{}}
-	var results []R
-	for _, v := range s.variants {
-		show(figure)
-		results = append(results, s.run(v))
-		figure.Done, figure.Charts = len(results), s.charts(results)
-	}
-	figure.Lesson = s.lesson(results)
-	show(figure)
 }
 
 // A quantity is one of the bars that each result has.

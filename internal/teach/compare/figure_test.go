@@ -11,12 +11,12 @@ import (
 
 func TestEachComparisonHasSliders(t *testing.T) {
 	for _, c := range All() {
-		if len(c.Sliders()) == 0 {
+		if len(c.Sliders) == 0 {
 			t.Errorf("%s has no sliders", c.ID)
 		}
-		for _, s := range c.Sliders() {
+		for _, s := range c.Sliders {
 			for _, value := range []int{s.Default, s.Max} {
-				if err := (Settings{s.ID: value}).check(c.Sliders()); err != nil {
+				if err := (Settings{s.ID: value}).check(c.Sliders); err != nil {
 					t.Errorf("%s: %v", c.ID, err)
 				}
 			}
@@ -43,7 +43,7 @@ func TestSlidersChangeTheCharts(t *testing.T) {
 			if !slices.Equal(strings.Fields(figure.Lesson), strings.Fields(want)) {
 				t.Errorf("the lesson is %q, and that of the command %q", figure.Lesson, want)
 			}
-			for _, s := range c.Sliders() {
+			for _, s := range c.Sliders {
 				for _, value := range sweep.Or([]int{s.Min}, []int{s.Min, s.Max}) {
 					moved, err := Draw(c.ID, 1, Settings{s.ID: value}, func(Figure) {})
 					same := fmt.Sprint(moved.Charts) == fmt.Sprint(figure.Charts)

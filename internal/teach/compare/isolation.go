@@ -110,21 +110,21 @@ only write skew is left. Read uncommitted allows all the others too. They are ra
 func isolationComparison() Comparison {
 	const setup = `Three clients send two transactions each to a store with two shards, at nearly the same time. A transaction reads and appends to two lists,
 in up to four steps. There are no faults, but some transactions are aborted. Each level has 1,000 runs.`
-	return tableComparison("isolation", "which anomalies does each isolation level let through?", setup, func(seed uint64) compared {
-		rows := each(transaction.Levels(), func(level string) IsolationRow { return Isolation(level, seed, nil) })
-		return compared{
-			results: rows, lesson: IsolationLesson, rows: each(Anomalies, func(anomaly Anomaly) Row { return Row{anomaly.Name, anomaly.Summary} }),
-			table: func(table io.Writer) {
-				fmt.Fprintf(table, "runs with this anomaly\t%s\n", strings.Join(each(Anomalies, func(anomaly Anomaly) string { return anomaly.Name }), "\t"))
-				for _, r := range rows {
-					fmt.Fprintf(table, "%s\t%s\n", strings.ReplaceAll(r.Level, "-", " "), strings.Join(each(Anomalies, func(anomaly Anomaly) string {
-						if found, possible := r.Found[anomaly.Name]; possible {
-							return fmt.Sprint(found)
-						}
-						return "excluded"
-					}), "\t"))
-				}
-			},
-		}
-	})
+	return study[string, IsolationRow]{
+		id: "isolation", question: "which anomalies does each isolation level let through?", setup: setup,
+		sliders:  []Slider{isolationClients, isolationLists},
+		variants: transaction.Levels(), terms: each(Anomalies, func(anomaly Anomaly) Row { return Row{anomaly.Name, anomaly.Summary} }),
+		run: Isolation, lesson: func([]IsolationRow) string { return IsolationLesson }, charts: isolationCharts,
+		table: func(table io.Writer, rows []IsolationRow) {
+			fmt.Fprintf(table, "runs with this anomaly\t%s\n", strings.Join(each(Anomalies, func(anomaly Anomaly) string { return anomaly.Name }), "\t"))
+			for _, r := range rows {
+				fmt.Fprintf(table, "%s\t%s\n", strings.ReplaceAll(r.Level, "-", " "), strings.Join(each(Anomalies, func(anomaly Anomaly) string {
+					if found, possible := r.Found[anomaly.Name]; possible {
+						return fmt.Sprint(found)
+					}
+					return "excluded"
+				}), "\t"))
+			}
+		},
+	}.comparison()
 }

@@ -135,16 +135,16 @@ func MigrationLesson(r []MigrationResult) string {
 func migrationComparison() Comparison {
 	const setup = `Two application servers write to a database that is to be replaced by another one. One of them crashes five times a second. After ten
 seconds the rows of both databases are compared.`
-	return tableComparison("migration", "how do two databases stay the same while users write?", setup, func(seed uint64) compared {
-		results := each(Migrations, func(m Migration) MigrationResult { return RunMigration(m, seed, nil) })
-		return compared{
-			results: results, lesson: MigrationLesson(results), rows: each(Migrations, func(m Migration) Row { return Row{m.Name, m.Summary} }),
-			table: func(table io.Writer) {
-				fmt.Fprintf(table, "\twrites\trows that differ\tsuch as\n")
-				for _, r := range results {
-					fmt.Fprintf(table, "%s\t%d\t%d of %d\t%s\n", r.Migration, r.Writes, r.Differ, r.Rows, r.Example)
-				}
-			},
-		}
-	})
+	return study[Migration, MigrationResult]{
+		id: "migration", question: "how do two databases stay the same while users write?", setup: setup,
+		sliders:  []Slider{migrationCrashes, migrationRows},
+		variants: Migrations, terms: each(Migrations, func(m Migration) Row { return Row{m.Name, m.Summary} }),
+		run: RunMigration, lesson: MigrationLesson, charts: migrationCharts,
+		table: func(table io.Writer, results []MigrationResult) {
+			fmt.Fprintf(table, "\twrites\trows that differ\tsuch as\n")
+			for _, r := range results {
+				fmt.Fprintf(table, "%s\t%d\t%d of %d\t%s\n", r.Migration, r.Writes, r.Differ, r.Rows, r.Example)
+			}
+		},
+	}.comparison()
 }

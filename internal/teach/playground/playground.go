@@ -146,7 +146,7 @@ func (a *answer) list(known []*runner.Scenario) {
 		}
 	})
 	a.Comparisons = each(compare.All(), func(c compare.Comparison) comparison {
-		return comparison{c.ID, c.Question, strings.Join(strings.Fields(c.Setup), " "), c.Sliders()}
+		return comparison{c.ID, c.Question, strings.Join(strings.Fields(c.Setup), " "), c.Sliders}
 	})
 }
 
