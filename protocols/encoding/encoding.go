@@ -80,9 +80,6 @@ func (r *Reader) Rest() ([]byte, error) {
 
 // AppendUvarint appends numbers to b, each as a varint.
 func AppendUvarint(b []byte, numbers ...uint64) []byte {
-	if b == nil && len(numbers) > 0 {
-		b = make([]byte, 0, 32) // most records fit, and append would get there in three steps
-	}
 	for _, n := range numbers {
 		b = binary.AppendUvarint(b, n)
 	}

@@ -135,9 +135,6 @@ func (n *Node) Start(env sim.Env) {
 
 // decree returns the state of a decree, and creates it if necessary.
 func (n *Node) decree(name string) *decree {
-	if n.latest != nil && n.latest.name == name {
-		return n.latest
-	}
 	d := n.decrees[name]
 	if d == nil {
 		d = &decree{name: name}

@@ -94,9 +94,7 @@ func (m *machine) encode(c Configuration, commands bool) []byte {
 	b := encoding.AppendBytes(make([]byte, 0, 32+16*len(m.sessions)+len(state)), c.appendTo(make([]byte, 0, 32)))
 	b = encoding.AppendUvarint(b, m.digest)
 	b = encoding.AppendUvarint(b, uint64(len(m.sessions)))
-	ids := slices.AppendSeq(make([]uint64, 0, 16), maps.Keys(m.sessions))
-	slices.Sort(ids)
-	for _, id := range ids {
+	for _, id := range slices.Sorted(maps.Keys(m.sessions)) {
 		s := *m.sessions[id]
 		if !commands {
 			s = session{used: s.used}

@@ -67,15 +67,11 @@ func (c Configuration) quorum(majority func(n int) int, servers *tally.Set) bool
 // function reached returns the number of one server: its matchIndex, or a round.
 func (c Configuration) reachedByQuorum(majority func(n int) int, reached func(sim.NodeID) uint64) uint64 {
 	of := func(voters []sim.NodeID) uint64 {
-		var room [9]uint64
-		all := room[:0]
-		for _, id := range voters { // an insertion sort without branches, which would be mispredicted
-			number := reached(id)
-			for i, other := range all {
-				all[i], number = min(other, number), max(other, number)
-			}
-			all = append(all, number)
+		var all []uint64
+		for _, id := range voters {
+			all = append(all, reached(id))
 		}
+		slices.Sort(all)
 		return all[len(all)-majority(len(all))]
 	}
 	if !c.isJoint() {

@@ -1,6 +1,9 @@
 package replog
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // A Log is a log in memory. It starts after the entries that a snapshot has
 // replaced. Messages may contain slices of it, so entries are never overwritten in
@@ -10,9 +13,6 @@ type Log struct {
 	baseDigest uint64
 	entries    []Entry // entries[0].Index == base.Index+1
 }
-
-// shortLog is the number of entries for which a log gets memory at once, and keeps it when they are deleted.
-const shortLog = 42
 
 // NewLog returns a log with these entries, which must have the indices 1, 2, ...
 func NewLog(entries ...Entry) *Log {
@@ -140,9 +140,6 @@ func (l *Log) LastOfTerm(term uint64) uint64 {
 func (l *Log) append(e Entry) *Entry {
 	before, _ := l.Digest(l.LastIndex())
 	e.digest = e.chain(before)
-	if n := len(l.entries); n == cap(l.entries) && n < shortLog/2 { // in fewer steps than append takes
-		l.entries = append(make([]Entry, 0, shortLog), l.entries...)
-	}
 	l.entries = append(l.entries, e)
 	return &l.entries[len(l.entries)-1]
 }
@@ -157,12 +154,9 @@ func (l *Log) truncate(index uint64) {
 // compact deletes the entries up to p. If the log has no entry at p, it deletes
 // all entries.
 func (l *Log) compact(p Position, digest uint64) {
-	rest := l.entries[len(l.entries):]
+	var rest []Entry
 	if l.Has(p) {
-		rest = l.entries[p.Index-l.base.Index:]
-	}
-	if cap(l.entries) > shortLog {
-		rest = append(make([]Entry, 0, len(l.entries)), rest...) // it will probably grow to the same length
+		rest = slices.Clone(l.entries[p.Index-l.base.Index:])
 	}
 	*l = Log{base: p, baseDigest: digest, entries: rest}
 }

@@ -50,9 +50,8 @@ type transaction struct {
 // A participant is a shard in which a transaction reads or changes something.
 type participant struct {
 	shard sim.NodeID
-	steps []int  // indices in the transaction
-	room  [4]int // for steps
-	voted bool   // yes
+	steps []int // indices in the transaction
+	voted bool  // yes
 	acked bool
 
 	prepare *Prepare // nil until it is first sent
@@ -137,8 +136,7 @@ func (c *Coordinator) participants(steps []history.Step) []*participant {
 		shard := c.options.shardOf(step.Key)
 		at := slices.IndexFunc(all, func(p *participant) bool { return p.shard == shard })
 		if at < 0 {
-			at, all = len(all), append(all, c.newParticipants.Zero())
-			all[at].shard, all[at].steps = shard, all[at].room[:0]
+			at, all = len(all), append(all, c.newParticipants.New(participant{shard: shard}))
 		}
 		all[at].steps = append(all[at].steps, i)
 	}
@@ -160,13 +158,9 @@ func (c *Coordinator) sendPrepare(t *transaction) {
 
 // prepare returns the request to a participant.
 func (t *transaction) prepare(p *participant) Prepare {
-	first, end := p.steps[0], p.steps[len(p.steps)-1]+1
-	steps := t.request.Steps[first:end:end]
-	if len(steps) > len(p.steps) { // others are between them
-		steps = make([]history.Step, len(p.steps))
-		for i, step := range p.steps {
-			steps[i] = t.request.Steps[step]
-		}
+	steps := make([]history.Step, len(p.steps))
+	for i, step := range p.steps {
+		steps[i] = t.request.Steps[step]
 	}
 	return Prepare{ID: t.id, Snapshot: t.request.Snapshot, Age: t.request.Age, Steps: steps, Participants: t.shards()}
 }

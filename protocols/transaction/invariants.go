@@ -31,7 +31,7 @@ type ending struct {
 
 // NewInvariants returns invariants that call report when they are violated.
 func NewInvariants(report func(transaction, property, message string)) *Invariants {
-	return &Invariants{report: report, first: make(map[ID]ending, 96)}
+	return &Invariants{report: report, first: make(map[ID]ending)}
 }
 
 // Ended implements [Observer].

@@ -1,6 +1,7 @@
 package values
 
 import (
+	"maps"
 	"slices"
 
 	"seedbed.example/protocols/encoding"
@@ -32,13 +33,7 @@ func (m Map) Apply(in history.Input) (out history.Output) {
 
 // Append appends the encoding of the map to b. Equal maps have equal encodings.
 func (m Map) Append(b []byte) []byte {
-	keys, size := make([]string, 0, 16), 0
-	for key, value := range m { //seedbed:allow the keys are sorted
-		keys, size = append(keys, key), size+len(key)+len(value)+3
-	}
-	slices.Sort(keys)
-	b = slices.Grow(b, size)
-	for _, key := range keys {
+	for _, key := range slices.Sorted(maps.Keys(m)) {
 		b = encoding.AppendText(encoding.AppendText(b, key), m[key])
 	}
 	return b
