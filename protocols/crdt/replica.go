@@ -23,9 +23,7 @@ type Options struct {
 
 func (o Options) withDefaults() Options {
 	o.Gossip = cmp.Or(o.Gossip, 50*time.Millisecond)
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return o
 }
 

@@ -1,6 +1,7 @@
 package lock
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,15 +25,9 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.Lease == 0 {
-		o.Lease = 200 * time.Millisecond
-	}
-	if o.Timeout == 0 {
-		o.Timeout = 50 * time.Millisecond
-	}
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Lease = cmp.Or(o.Lease, 200*time.Millisecond)
+	o.Timeout = cmp.Or(o.Timeout, 50*time.Millisecond)
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return o
 }
 

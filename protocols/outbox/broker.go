@@ -67,15 +67,9 @@ type brokerRecord struct {
 
 // NewBroker returns a broker.
 func NewBroker(o BrokerOptions) *Broker {
-	if o.Prefetch == 0 {
-		o.Prefetch = 4
-	}
-	if o.Redelivery == 0 {
-		o.Redelivery = 30 * time.Millisecond
-	}
-	if o.Compacts == 0 {
-		o.Compacts = 64
-	}
+	o.Prefetch = cmp.Or(o.Prefetch, 4)
+	o.Redelivery = cmp.Or(o.Redelivery, 30*time.Millisecond)
+	o.Compacts = cmp.Or(o.Compacts, 64)
 	return &Broker{options: o, next: 1}
 }
 

@@ -1,6 +1,8 @@
 package outbox
 
 import (
+	"cmp"
+
 	"seedbed.example/internal/narrate"
 	"seedbed.example/sim"
 )
@@ -28,9 +30,7 @@ type Endpoint struct {
 func Open(env sim.Env, state State, effect func(Message) Transaction, o Options) *Endpoint {
 	// A service without rules of its own is about something else, from which notes on the outbox would distract.
 	explains := o.Rules != nil && !narrate.DiscardsLog(env)
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	d := OpenDatabase(env, state, o.Rules, o.Compacts)
 	d.explains = explains
 	return &Endpoint{Database: d, env: env, relay: newRelay(env, d, o.Broker), effect: effect}

@@ -1,6 +1,7 @@
 package partition
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -30,24 +31,12 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.First == 0 {
-		o.First = len(o.Servers)
-	}
-	if o.Small == 0 {
-		o.Small = 10
-	}
-	if o.Batch == 0 {
-		o.Batch = 50
-	}
-	if o.Retry == 0 {
-		o.Retry = 10 * time.Millisecond
-	}
-	if o.Compact == 0 {
-		o.Compact = 100
-	}
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.First = cmp.Or(o.First, len(o.Servers))
+	o.Small = cmp.Or(o.Small, 10)
+	o.Batch = cmp.Or(o.Batch, 50)
+	o.Retry = cmp.Or(o.Retry, 10*time.Millisecond)
+	o.Compact = cmp.Or(o.Compact, 100)
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return o
 }
 

@@ -1,6 +1,7 @@
 package paxos
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -30,15 +31,9 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.Retry == 0 {
-		o.Retry = 20 * time.Millisecond
-	}
-	if o.CatchUp == 0 {
-		o.CatchUp = 100 * time.Millisecond
-	}
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Retry = cmp.Or(o.Retry, 20*time.Millisecond)
+	o.CatchUp = cmp.Or(o.CatchUp, 100*time.Millisecond)
+	o.Rules = cmp.Or(o.Rules, Correct())
 	if o.Observer == nil {
 		o.Observer = noObserver{}
 	}

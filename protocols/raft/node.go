@@ -42,9 +42,7 @@ func (o Options) withDefaults() Options {
 	o.SnapshotEvery = cmp.Or(o.SnapshotEvery, 1000)
 	o.ChunkSize = cmp.Or(o.ChunkSize, 4096)
 	o.MaxSessions = cmp.Or(o.MaxSessions, 1024)
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return o
 }
 

@@ -1,6 +1,7 @@
 package saga
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -26,15 +27,9 @@ type Options struct {
 // Orchestrator returns the code of an orchestrator for [sim.World.Serve]. It
 // executes sagas one after another.
 func Orchestrator(o Options) func(p *sim.Process) {
-	if o.Rules == nil {
-		o.Rules = outbox.Correct()
-	}
-	if o.Saga == nil {
-		o.Saga = Correct()
-	}
-	if o.Timeout == 0 {
-		o.Timeout = 300 * time.Millisecond
-	}
+	o.Rules = cmp.Or(o.Rules, outbox.Correct())
+	o.Saga = cmp.Or(o.Saga, Correct())
+	o.Timeout = cmp.Or(o.Timeout, 300*time.Millisecond)
 	return func(p *sim.Process) { start(p, o).run() }
 }
 

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"time"
 
 	"seedbed.example/sim"
@@ -28,9 +29,7 @@ var gaps = [...]time.Duration{98, 3, 8, 13, 19, 25, 32, 39, 47, 55, 64, 74, 86, 
 
 // Run is a function for [sim.World.Go].
 func (l Load) Run(p *sim.Process) {
-	if l.Patience == 0 {
-		l.Patience = time.Second
-	}
+	l.Patience = cmp.Or(l.Patience, time.Second)
 	arrival, key := p.Rand("arrival").Shrinkable(), p.Rand("key").Shrinkable()
 	open := make(map[uint64]sim.Operation)
 	var leaving []departure // of users, in their order

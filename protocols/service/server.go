@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -69,9 +70,7 @@ type Counts struct {
 // NewServer returns a server.
 func NewServer(o Options) *Server {
 	o.Workers = max(o.Workers, 1)
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return &Server{options: o}
 }
 

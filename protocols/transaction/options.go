@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"time"
 
 	"seedbed.example/sim"
@@ -19,18 +20,10 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.Timeout == 0 {
-		o.Timeout = 500 * time.Millisecond
-	}
-	if o.Retry == 0 {
-		o.Retry = 50 * time.Millisecond
-	}
-	if o.Compact == 0 {
-		o.Compact = 100
-	}
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Timeout = cmp.Or(o.Timeout, 500*time.Millisecond)
+	o.Retry = cmp.Or(o.Retry, 50*time.Millisecond)
+	o.Compact = cmp.Or(o.Compact, 100)
+	o.Rules = cmp.Or(o.Rules, Correct())
 	if o.Observer == nil {
 		o.Observer = noObserver{}
 	}

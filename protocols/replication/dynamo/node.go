@@ -40,9 +40,7 @@ func (o Options) withDefaults() Options {
 	o.Timeout = cmp.Or(o.Timeout, time.Second)
 	o.Exchange = cmp.Or(o.Exchange, 50*time.Millisecond)
 	o.Compact = cmp.Or(o.Compact, 100)
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	return o
 }
 

@@ -1,6 +1,7 @@
 package primarybackup
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -25,21 +26,11 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.PingInterval == 0 {
-		o.PingInterval = 20 * time.Millisecond
-	}
-	if o.DeadAfter == 0 {
-		o.DeadAfter = 5 * o.PingInterval
-	}
-	if o.MaxEntries == 0 {
-		o.MaxEntries = 64
-	}
-	if o.SaveEvery == 0 {
-		o.SaveEvery = 1000
-	}
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.PingInterval = cmp.Or(o.PingInterval, 20*time.Millisecond)
+	o.DeadAfter = cmp.Or(o.DeadAfter, 5*o.PingInterval)
+	o.MaxEntries = cmp.Or(o.MaxEntries, 64)
+	o.SaveEvery = cmp.Or(o.SaveEvery, 1000)
+	o.Rules = cmp.Or(o.Rules, Correct())
 	if o.Observer == nil {
 		o.Observer = noObserver{}
 	}

@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -26,9 +27,7 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.Rules == nil {
-		o.Rules = Correct()
-	}
+	o.Rules = cmp.Or(o.Rules, Correct())
 	quorum := func(n *int) {
 		if *n == 0 {
 			*n = o.Rules.Quorum(len(o.Replicas))
@@ -37,12 +36,8 @@ func (o Options) withDefaults() Options {
 	}
 	quorum(&o.R)
 	quorum(&o.W)
-	if o.PhaseTimeout == 0 {
-		o.PhaseTimeout = time.Second
-	}
-	if o.Compact == 0 {
-		o.Compact = 100
-	}
+	o.PhaseTimeout = cmp.Or(o.PhaseTimeout, time.Second)
+	o.Compact = cmp.Or(o.Compact, 100)
 	return o
 }
 
