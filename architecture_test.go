@@ -17,7 +17,7 @@ import (
 var layers = [][]string{
 	{"sim/choice", "internal/base"},
 	{"network", "clock", "storage", "sim/history", "internal/simnet", "internal/simdisk", "internal/tcp", "internal/checklog",
-		"internal/choicelog", "internal/historyfile", "internal/callstack"},
+		"internal/choicelog", "internal/historyfile", "internal/callstack", "internal/envelope", "internal/toolchain"},
 	{"internal/engine"},
 	{"internal/guest", "internal/record", "internal/conduct", "internal/watch"},
 	{"internal/host"},

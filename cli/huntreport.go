@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strconv"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/shadow"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

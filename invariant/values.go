@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -15,8 +15,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/record"

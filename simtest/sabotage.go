@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"

@@ -8,10 +8,10 @@ import (
 	"regexp"
 	"time"
 
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/guest/console"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // The analyzer of seedbed vet needs the type checker, which would add a fifth to the first build of each test. So it is built

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/whatif"

@@ -22,10 +22,10 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/guest/container"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 const usage = `usage: go tool simtest [-container] [FLAGS OF go test] [PACKAGES]

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 func TestFlagsOfTheUserAreKept(t *testing.T) {

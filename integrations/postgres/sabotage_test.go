@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )

@@ -3,8 +3,8 @@ package bundled_test
 import (
 	"testing"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/runner"

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/bundled/cluster"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/rpc"

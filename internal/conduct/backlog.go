@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 )
 
 // Account returns what the list of a recorded run has done that no healthy cluster does.

@@ -3,7 +3,7 @@ package conduct
 import (
 	"time"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 )
 

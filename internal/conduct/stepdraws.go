@@ -3,7 +3,7 @@ package conduct
 import (
 	"strings"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/sim/choice"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"seedbed.example/internal/base/envelope"
+	"seedbed.example/internal/envelope"
 	"seedbed.example/internal/simnet"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // A Database is a server of a world that package postgres has added.

@@ -9,7 +9,6 @@ package host
 import (
 	"io/fs"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/callstack"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/child"
@@ -17,6 +16,7 @@ import (
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // A Host is what a world knows of its real code. Every world has one.

@@ -1,8 +1,8 @@
 package host
 
 import (
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
 )
 

@@ -15,7 +15,6 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/callstack"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/linux"
@@ -23,6 +22,7 @@ import (
 	"seedbed.example/internal/guest/subnet"
 	"seedbed.example/internal/simdisk"
 	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/toolchain/testinputs"
 	"seedbed.example/sim/choice"
 )
 

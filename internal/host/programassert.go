@@ -9,10 +9,10 @@ import (
 	"strings"
 	"sync"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/assertion"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // listenForAssertions serves the file to which the program writes its assertions. The command may be nil.

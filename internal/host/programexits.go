@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/startup"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
 )
 

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/callstack"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/crashloop"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // mayPanic reports whether a panic is no violation. Wrong data can lead to any panic. Many programs also panic on purpose with

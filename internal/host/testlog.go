@@ -12,8 +12,8 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/callstack"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/linux"
 )
 

@@ -5,9 +5,9 @@ package narrate
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record/sketch"
 )
 
 // A node often tells its test what it has decided by calling a function in one of its fields, such as committed(entry).

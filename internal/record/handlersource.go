@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/callstack"
+	"seedbed.example/internal/record/sketch"
 )
 
 // This file leads from a recorded run into the code of its nodes.

@@ -5,9 +5,9 @@ package record
 import (
 	"slices"
 
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/guest/console"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/simdisk"
 )
 

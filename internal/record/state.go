@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/record/sketch"
 )
 
 // nameForSketch returns the name of a node. A corrupted message can have an address at which there is none.

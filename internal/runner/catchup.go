@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -3,8 +3,8 @@ package runner
 import (
 	"time"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"

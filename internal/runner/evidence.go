@@ -6,10 +6,10 @@ import (
 	"reflect"
 	"slices"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/faults"
 )
 

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/faults"
 )
 

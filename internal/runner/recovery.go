@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

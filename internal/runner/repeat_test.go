@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/steer"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steer"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

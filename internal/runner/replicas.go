@@ -11,12 +11,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

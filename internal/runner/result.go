@@ -1,17 +1,18 @@
 package runner
 
 import (
+	"time"
+
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
-	"time"
 )
 
 // A Result is the outcome of one run.

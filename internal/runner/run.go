@@ -3,11 +3,14 @@ package runner
 import (
 	"context"
 	"maps"
+	"slices"
+	"time"
+
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
@@ -20,8 +23,6 @@ import (
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 	"seedbed.example/storage"
-	"slices"
-	"time"
 )
 
 // healthyLatency and healthyDisk are those of a data center without faults.

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"

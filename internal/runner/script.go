@@ -3,7 +3,7 @@ package runner
 import (
 	"time"
 
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"

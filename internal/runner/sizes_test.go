@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"

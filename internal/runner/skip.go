@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -11,8 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/spectest"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"

@@ -3,8 +3,8 @@ package runner
 import (
 	"slices"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )

@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/host"

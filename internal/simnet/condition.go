@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/envelope"
+	"seedbed.example/internal/envelope"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/envelope"
+	"seedbed.example/internal/envelope"
 	"seedbed.example/network"
 	"seedbed.example/sim/choice"
 )

@@ -4,10 +4,10 @@ import (
 	"reflect"
 	"strconv"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/checklog"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/history"
 )
 

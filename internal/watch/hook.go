@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/envelope"
 )
 
 // hooks is the interceptor that calls functions when actors send messages or reach points.

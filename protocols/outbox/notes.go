@@ -3,8 +3,8 @@ package outbox
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/record/sketch"
 )
 
 // The notes of a database say in recorded runs what its rules have decided.

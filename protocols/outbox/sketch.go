@@ -2,8 +2,8 @@ package outbox
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/record/sketch"
 )
 
 // sketch describes the broker for the picture of the cluster.

@@ -1,8 +1,8 @@
 package partition
 
 import (
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/record/sketch"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
+	"seedbed.example/protocols/internal/batch"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"

@@ -6,8 +6,8 @@ import (
 	"math"
 	"time"
 
-	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/protocols/internal/batch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"

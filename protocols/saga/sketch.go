@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
 )
 
 // sketch shows the order that the orchestrator executes, or else the last one, and its steps as far as it knows.

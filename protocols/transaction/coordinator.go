@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/batch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/protocols/internal/batch"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

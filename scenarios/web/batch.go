@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // Batch returns the names of the three things that [Service.Batch] creates. Name is then that of the batch.

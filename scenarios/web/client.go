@@ -14,10 +14,10 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
-	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // An ending is that of a server, as it counts for the promise of the service.

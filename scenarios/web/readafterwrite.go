@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // readAtOnce looks for a thing whose creation has just been acknowledged, if the service promises that. An error is no

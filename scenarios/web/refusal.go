@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // refuses reports whether the answer to a change promises that it has had no effect.

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim/faults"
 )

@@ -10,7 +10,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"seedbed.example/internal/base/sabotage"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"

@@ -8,12 +8,12 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // nameOf returns a name such as "api1 (session 3)".

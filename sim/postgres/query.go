@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/guest/pgserver"
 	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // Query runs one statement for a check, and returns its rows as psql prints them. NULL is "". Arguments are sent as

@@ -15,9 +15,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/cli"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"

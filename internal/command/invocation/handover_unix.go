@@ -12,7 +12,7 @@ import (
 	"runtime"
 	"syscall"
 
-	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/toolchain/cachedir"
 )
 
 // handOver replaces this process, so that the other program gets each signal exactly once. No process is then left

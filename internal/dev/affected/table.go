@@ -62,7 +62,7 @@ func stepsOf(t *tree) []step {
 		}},
 		{name: "lint", files: []string{".ci/lint", "integrations", "examples/etcd", "examples/postgres", "examples/redis", "examples/service", "examples/standins"}},
 		{name: "arm64", files: []string{
-			".ci/arm64", ".ci/debian13", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/base/origin",
+			".ci/arm64", ".ci/debian13", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/toolchain/origin",
 			"internal/guest/pgserver/shim",
 		}},
 		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A sample is a fixed set of runs.

@@ -3,8 +3,8 @@ package spectest
 import (
 	"slices"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
 )

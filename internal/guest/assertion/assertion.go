@@ -14,9 +14,9 @@ import (
 	"strings"
 	"unicode"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // Module is the path of the SDK's module. Tracker is the package variable in which it notes what it has written; a

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/overlay"
 )

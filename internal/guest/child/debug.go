@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/guest/console"
 )
 
 // debuggerDone is closed when the debugger has ended.

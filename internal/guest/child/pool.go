@@ -5,7 +5,7 @@ package child
 import (
 	"sync"
 
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // pool has the processes that wait for another life.

@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/assertion"
 	"seedbed.example/internal/guest/gobuild"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // sources are what a main package is built from.

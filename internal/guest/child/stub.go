@@ -12,11 +12,11 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
 	"seedbed.example/internal/guest/native"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // This file has what the stub of a native program needs, beyond what a Go program does.

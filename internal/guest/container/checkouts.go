@@ -10,9 +10,9 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // addCheckouts adds the directories that the user has given, and the modules and repositories in which the tests build

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // Options are the flags of the command simtest that are about the container.

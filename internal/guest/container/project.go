@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // A project is what the tests in the current directory need from the host.

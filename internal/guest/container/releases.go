@@ -6,9 +6,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/guest/releases"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // The container sees the directory of its requests below a mount point. Some engines silently mount an empty directory

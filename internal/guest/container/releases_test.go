@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/guest/releases"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // hostWithProxy returns a project whose go command can reach a proxy with the program private.example/shop@v1.0.0.

@@ -18,11 +18,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/shell"
 	"seedbed.example/internal/base/variables"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // volumePlace is where the volume is mounted. A new volume gets the permissions of the directory that it hides, and

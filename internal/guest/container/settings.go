@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // What the container gets from the host, and which of it names files.

@@ -14,10 +14,10 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Builder runs the go command.

@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/base/variables"
+	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // Variables are those of the environment that can change a program without changing the test that runs it.

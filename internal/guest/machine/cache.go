@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"seedbed.example/internal/base/cachedir"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/toolchain/cachedir"
 )
 
 // cacheFile returns the path of the file with the names of the parts that change, "" if there

@@ -6,7 +6,7 @@ import (
 	"os"
 	"strings"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // CoverPatterns returns the patterns of the flag -coverpkg of the go command that runs this test, and the directory to

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 func TestFlagsOfTheGoCommand(t *testing.T) {

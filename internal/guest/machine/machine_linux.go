@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // The changed package syscall answers this system call, and no kernel has it.

@@ -18,12 +18,12 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/gobuild"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // restart builds this binary again, with what it lacks, and runs that. It returns only if it fails.

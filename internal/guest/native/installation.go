@@ -13,8 +13,8 @@ import (
 	"sync"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/linux"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // An Installation is the part of this computer's files that a program sees. It implements [linux.Installation], and

@@ -19,7 +19,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // A Request names a program.

@@ -17,7 +17,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/toolchain/cachedir"
 )
 
 //go:embed stub

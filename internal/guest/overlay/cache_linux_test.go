@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/toolchain/cachedir"
 )
 
 func TestPreparedOverlayIsNotTrimmed(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // An environment is a list like [os.Environ]. A test that builds itself again needs the one with which it was

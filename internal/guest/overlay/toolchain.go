@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // The supported versions of Go.

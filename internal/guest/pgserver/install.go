@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strconv"
 
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // variable names the directory with the programs of PostgreSQL.

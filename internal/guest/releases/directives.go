@@ -3,7 +3,7 @@ package releases
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // This file copies the directives of a go.mod that count only in the main module, which for the users of a release is the

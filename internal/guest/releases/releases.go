@@ -14,8 +14,8 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/internal/base/cachedir"
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Package is a main package of a release.

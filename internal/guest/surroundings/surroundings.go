@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"sync/atomic"
 
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/sabotage"
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/sim/history"
 )
 

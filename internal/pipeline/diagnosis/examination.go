@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/guest/crashloop"
 	"seedbed.example/internal/guest/startup"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/history"
 )
 

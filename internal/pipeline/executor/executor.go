@@ -12,10 +12,10 @@ import (
 	"os/exec"
 	"time"
 
-	"seedbed.example/internal/base/console"
-	"seedbed.example/internal/base/sabotage"
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/guest/console"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"

@@ -11,10 +11,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"seedbed.example/internal/base/sabotage"
-	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // Process returns the command for [Executor.Process]: this program with other arguments.

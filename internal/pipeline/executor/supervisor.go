@@ -3,8 +3,8 @@ package executor
 import (
 	"context"
 
-	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/surroundings"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // Counts say what runs that hold have reached. Their JSON is that of SEEDBED_COUNTS.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/guest/crashloop"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // NeverHeld returns the situations that nodes asked about with Sometimes and

@@ -2,7 +2,7 @@ package judge
 
 import (
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // A Reaction is what a test does under sabotage. It is information about the test, and no verdict on the system.

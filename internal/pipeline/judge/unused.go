@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/evidence"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // unusedAdvice says for each field why no run may have used it, and what to do.

@@ -3,12 +3,12 @@ package replayer
 import (
 	"slices"
 
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/toolchain/origin"
 )
 
 // foreignOrigin returns that of the saved failure if the platform may be why a replay is another run, and otherwise nil.

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
@@ -18,6 +17,7 @@ import (
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/toolchain/origin"
 	"seedbed.example/sim/faults"
 )
 

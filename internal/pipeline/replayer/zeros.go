@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/sim/choice"
 )
 

@@ -1,17 +1,18 @@
 package shrinker
 
 import (
-	"seedbed.example/internal/base/envelope"
+	"slices"
+	"time"
+
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/envelope"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
-	"slices"
-	"time"
 )
 
 // A target says which operations of servers a fault with a rate can hit.

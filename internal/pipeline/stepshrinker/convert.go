@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )

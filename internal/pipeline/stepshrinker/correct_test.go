@@ -5,8 +5,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/dev/spectest"
 	"seedbed.example/internal/runner"

@@ -1,7 +1,7 @@
 package stepshrinker
 
 import (
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )

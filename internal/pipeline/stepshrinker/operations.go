@@ -3,7 +3,7 @@ package stepshrinker
 import (
 	"slices"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 )
 
 // postponeOperations lets operations begin later. A client that begins while the servers have no leader, for example,

@@ -3,7 +3,7 @@ package stepshrinker
 import (
 	"slices"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 )
 
 // minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have

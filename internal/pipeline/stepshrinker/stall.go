@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/faults"
 )

@@ -7,9 +7,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"

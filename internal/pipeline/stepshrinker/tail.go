@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 )

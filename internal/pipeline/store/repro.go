@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/toolchain/origin"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )

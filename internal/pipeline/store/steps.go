@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"

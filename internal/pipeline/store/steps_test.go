@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/sim/faults"
 )
 

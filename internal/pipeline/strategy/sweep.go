@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

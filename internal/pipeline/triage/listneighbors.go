@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"

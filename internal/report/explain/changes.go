@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record/sketch"
 )
 
 // The text of a line begins in the column after margin. Lists of fields are wrapped after listWidth characters.

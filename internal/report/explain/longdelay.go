@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"
 )

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/sim"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

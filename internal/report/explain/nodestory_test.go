@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/narrate"
 	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

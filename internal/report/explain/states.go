@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

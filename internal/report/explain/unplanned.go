@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

@@ -12,9 +12,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/steplist"
+	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

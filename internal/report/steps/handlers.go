@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/record"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 

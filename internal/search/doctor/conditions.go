@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 	"seedbed.example/sim"
 )
 

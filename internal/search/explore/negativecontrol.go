@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/watch/evidence"
 )
 
 // wipedRuns is the most runs of a negative control. Nearly always the first one is noticed.

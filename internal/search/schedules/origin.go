@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/internal/base/origin"
+	"seedbed.example/internal/toolchain/origin"
 )
 
 // The origin of a saved schedule is a comment on its first line, so that earlier releases can read the file.

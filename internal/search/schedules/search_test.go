@@ -13,9 +13,9 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/base/goflags"
-	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/toolchain/testinputs"
 )
 
 // binaries is the directory of the test binaries that build has made.

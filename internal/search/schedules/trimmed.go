@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // TrimmedFiles says where the sources of a binary are that was built with -trimpath. A key is the import path of a

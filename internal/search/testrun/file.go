@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/search/testverdict"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A File is a failure that a Go test saved: an input of a fuzz test, or a repro file of package simtest.

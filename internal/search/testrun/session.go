@@ -10,10 +10,10 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/search/schedules"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // A Session is what the command test shares with the processes that run the tests of single

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/search/schedules"
+	"seedbed.example/internal/toolchain/origin"
 )
 
 // This file writes the schedules and the logs of failures. It never loses a file that was there before.

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Finding is a place where simulated code is not deterministic, as JSON.

@@ -13,12 +13,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/evidence"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/watch/evidence"
 )
 
 func TestMain(m *testing.M) {

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Source is the code of a node.

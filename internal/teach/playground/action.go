@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/steer"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/faults"

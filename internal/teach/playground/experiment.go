@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/runner"

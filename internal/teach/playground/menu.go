@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/steer"
+	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"

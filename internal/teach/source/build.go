@@ -7,8 +7,8 @@ import (
 	"runtime"
 	"strings"
 
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Program builds this program again. In place of Seedbed's command with a fleet it builds the one without,

@@ -14,8 +14,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/base/steplist"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
 )
 
 // An Object is what a node knows about a key: the versions that no other has replaced,

@@ -3,8 +3,8 @@ package primarybackup
 import (
 	"slices"
 
-	"seedbed.example/internal/base/sketch"
 	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 

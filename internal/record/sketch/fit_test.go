@@ -3,7 +3,7 @@ package sketch_test
 import (
 	"testing"
 
-	"seedbed.example/internal/base/sketch"
+	"seedbed.example/internal/record/sketch"
 )
 
 func TestFieldsFitOnACard(t *testing.T) {

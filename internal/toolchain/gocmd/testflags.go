@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/toolchain/goflags"
 )
 
 // TestFlags returns those of the names that are flags of the tests which go test would run with these arguments.

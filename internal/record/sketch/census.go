@@ -6,8 +6,8 @@ import (
 	"slices"
 	"unsafe"
 
-	"seedbed.example/internal/base/envelope"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/envelope"
 )
 
 // A census knows the values of a report: which of them are equal, and how the structs of each type use their fields.

@@ -14,9 +14,9 @@ import (
 	"strings"
 	"sync"
 
-	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A test may change these.

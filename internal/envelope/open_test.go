@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/base/envelope"
+	"seedbed.example/internal/envelope"
 	"seedbed.example/sim/simhttp"
 )
 
