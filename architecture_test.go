@@ -22,7 +22,7 @@ var layers = [][]string{
 	{"internal/guest", "internal/record", "internal/conduct", "internal/watch"},
 	{"internal/host"},
 	{"sim"},
-	{"sim/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models",
+	{"sim/faults", "internal/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models",
 		"internal/shadow", "internal/narrate"},
 	{"invariant"},
 	{"checkers", "protocols"},
@@ -109,27 +109,56 @@ func TestPackagesImportDownwards(t *testing.T) {
 	}
 }
 
-// ARCHITECTURE.md has a line for each group of internal packages, and below it one for each package.
-func TestArchitectureListsTheInternalPackages(t *testing.T) {
-	page, err := os.ReadFile("ARCHITECTURE.md")
+func TestArchitectureIsShortAndNamesTheLayers(t *testing.T) {
+	data, err := os.ReadFile("ARCHITECTURE.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var listed []string
-	groups := regexp.MustCompile(`(?m)^    (internal/\w+) .*\n((?:      .*\n)*)`)
-	members := regexp.MustCompile(`(?m)^      (\w+) `)
-	for _, group := range groups.FindAllStringSubmatch(strings.ReplaceAll(string(page), "\r", ""), -1) {
-		for _, member := range members.FindAllStringSubmatch(group[2], -1) {
-			listed = append(listed, filepath.FromSlash(group[1]+"/"+member[1]))
+	page := string(data)
+	if lines := strings.Count(page, "\n"); lines > 150 {
+		t.Errorf("ARCHITECTURE.md has %d lines, want at most 150", lines)
+	}
+	groups, err := os.ReadDir("internal")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, group := range groups {
+		if !regexp.MustCompile(`\b` + group.Name() + `\b`).MatchString(page) {
+			t.Errorf("ARCHITECTURE.md does not name internal/%s", group.Name())
 		}
 	}
-	present, err := filepath.Glob(filepath.Join("internal", "*", "*"))
-	if err != nil {
-		t.Fatal(err)
+}
+
+// The page names only groups of packages, so each package must explain itself.
+func TestEachInternalPackageHasAComment(t *testing.T) {
+	for path, found := range packages(t) {
+		if within(path, "internal") && len(found.GoFiles) > 0 && found.Doc == "" {
+			t.Errorf("package %s has no comment", path)
+		}
 	}
-	slices.Sort(listed)
-	if !slices.Equal(listed, present) {
-		t.Errorf("ARCHITECTURE.md lists\n%v\nbut the directories are\n%v", listed, present)
+}
+
+// Whoever reads the engine needs little else, and its tests compile quickly.
+func TestEngineImportsLittle(t *testing.T) {
+	all, lines := packages(t), 0
+	imported := []string{"internal/engine"}
+	for i := 0; i < len(imported); i++ {
+		found := all[imported[i]]
+		for _, file := range found.GoFiles {
+			source, err := os.ReadFile(filepath.Join(imported[i], file))
+			if err != nil {
+				t.Fatal(err)
+			}
+			lines += strings.Count(string(source), "\n")
+		}
+		for _, next := range own(found.Imports) {
+			if !slices.Contains(imported, next) {
+				imported = append(imported, next)
+			}
+		}
+	}
+	if lines > 15_000 {
+		t.Errorf("the engine compiles %d lines, in %v: want at most 15,000", lines, imported)
 	}
 }
 

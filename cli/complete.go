@@ -8,13 +8,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
-	"seedbed.example/sim/faults"
 )
 
 // A completer returns the names that may stand at a place, after the arguments of a command.

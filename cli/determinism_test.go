@@ -10,10 +10,10 @@ import (
 
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // determinismSeeds is the number of runs that are compared.

@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/sim/faults"
 )
 
 type unknownName = runner.UnknownError

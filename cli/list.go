@@ -9,11 +9,11 @@ import (
 
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/protocols/mistake"
-	"seedbed.example/sim/faults"
 )
 
 // A listedModel is a model or an isolation level.

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
@@ -16,7 +17,6 @@ import (
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // runObject is a run as JSON.

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A report says that no fault is needed only if that is true: the code of a scenario

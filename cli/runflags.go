@@ -8,13 +8,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A request says what to run. It is set by the flags that all commands that run a

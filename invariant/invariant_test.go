@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func mustViolate(t *testing.T, r *runner.Result, words string) {

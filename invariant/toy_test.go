@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/storage"
 )
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/narrate"
 	"seedbed.example/internal/simnet"
 	"seedbed.example/network"
@@ -259,7 +260,7 @@ func TestTraceText(t *testing.T) {
 	})
 	w.At(time.Second, func() { w.Violate("test", "", "enough") })
 	w.RunFor(2 * time.Second)
-	w.Trace().Mark(5)
+	(*engine.World)(w).Mark(5)
 	expect(t, "text", w.Trace().String(), `          0s  1  boot server
           0s  2  boot client
          1ms  2  timer (set at 0s)

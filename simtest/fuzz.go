@@ -11,13 +11,13 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Fuzz lets go test -fuzz search for a run of world with a violation, guided by

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Plan draws a plan of faults of these kinds, or of all kinds, for servers of this shape.

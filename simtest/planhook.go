@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // [Plan] gets only rapid's T. This file leads from that to the check of [Rapid] which has called it.

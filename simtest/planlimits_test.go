@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A beater sends the time to the other of two servers, and passes on how old each beat is that it gets.

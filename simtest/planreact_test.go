@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/sim/faults"
+	"seedbed.example/internal/faults"
 )
 
 func TestPlanReactsOnlyWithTheKindsThatItIsGiven(t *testing.T) {

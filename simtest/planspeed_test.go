@@ -12,9 +12,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // With -v this prints the figures that docs/measurements/search.md summarizes.

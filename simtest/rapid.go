@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
@@ -22,7 +23,6 @@ import (
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Rapid checks a property of worlds whose choices are drawn and shrunk by rapid. The

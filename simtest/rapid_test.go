@@ -8,11 +8,11 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

@@ -13,12 +13,12 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Rapid shrinks what a property draws, but it can't take a fault apart or look for other timing. So its last failure

@@ -7,10 +7,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Since the file was saved, its label has been renamed, and the test has got another draw before it and another node.

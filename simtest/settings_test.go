@@ -9,8 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // environment is a getenv over a list of NAME=value.

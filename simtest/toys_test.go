@@ -12,9 +12,9 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 	"seedbed.example/storage"
 )

@@ -8,10 +8,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func run(t testing.TB, config runner.Config) *runner.Result {

@@ -9,11 +9,11 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // worst returns the worst fault of each kind for one of three servers. Faults that damage

@@ -111,9 +111,9 @@ func (t *Trace) String() string {
 
 // Mark sets Marked for the events with the given IDs. Violations that the engine
 // detects are marked already.
-func (t *Trace) Mark(ids ...uint64) {
+func (w *World) Mark(ids ...uint64) {
 	for _, id := range ids {
-		t.Events[id-1].Marked = true
+		w.trace.Events[id-1].Marked = true
 	}
 }
 

@@ -30,7 +30,7 @@ func (w *World) ViolateAbout(name, checker, kind, format string, args ...any) {
 	w.Tell(Event{Kind: Violating, Value: &v})
 	w.violations = append(w.violations, v)
 	if w.trace != nil {
-		w.trace.Mark(w.Record(w.now, ViolationEvent, w.current.cause, 0, 0, v.Checker, v.Message))
+		w.Mark(w.Record(w.now, ViolationEvent, w.current.cause, 0, 0, v.Checker, v.Message))
 	}
 }
 

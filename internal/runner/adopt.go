@@ -3,8 +3,8 @@ package runner
 import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
-	"seedbed.example/sim/faults"
 )
 
 // Adopt fills in the result of a world that a test has run by itself, without a scenario. The world must still be open.

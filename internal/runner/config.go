@@ -6,8 +6,8 @@ import (
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // databases returns the servers that package postgres has added.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // briefly is so short that the next operation of a client finds the fault gone.

@@ -4,11 +4,11 @@ import (
 	"context"
 	"reflect"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A testDriver is a test that builds and runs its world by itself, in place of the phases of a scenario.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/watch"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Only the test can excuse a violation. But the search gives some runs minutes of time for which the test has not asked, and

@@ -7,9 +7,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch/evidence"
-	"seedbed.example/sim/faults"
 )
 
 // SetGeneral says that the scenario is meant to be run with any parameters and profile, as the bundled ones are. Then a

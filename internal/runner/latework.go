@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A job that runs each minute meets no fault in a span of seconds. So some runs of a service look for such late work: see

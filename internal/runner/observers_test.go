@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A scribe writes each message to a file, and answers before it syncs.

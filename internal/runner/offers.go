@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Code on a machine offers faults of its own with package buggify. Few worlds do, and that shows only when they run. So a

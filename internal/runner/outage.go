@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A [faults.Outage] makes the fault phase longer than the span. Clients have sent their operations by then, so the

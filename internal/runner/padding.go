@@ -2,7 +2,7 @@ package runner
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/sim/faults"
+	"seedbed.example/internal/faults"
 )
 
 // ValueLength returns the length that [faults.LongValues] gives to what the client writes now, or 0.

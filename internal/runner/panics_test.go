@@ -9,10 +9,10 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/models"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A parrot answers each message with the same.

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // shape describes the world that was built.

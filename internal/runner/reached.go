@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/watch/evidence"
-	"seedbed.example/sim/faults"
 )
 
 // completesAction begins the name of the situation that Seedbed has for each action.

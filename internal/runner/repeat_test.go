@@ -9,11 +9,11 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 	"seedbed.example/storage"
 )

@@ -8,9 +8,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A copying cluster has a primary, which makes a position each 100 ms, and two backups, which fetch them.

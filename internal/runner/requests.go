@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

@@ -7,12 +7,12 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A Result is the outcome of one run.

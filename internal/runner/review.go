@@ -1,8 +1,8 @@
 package runner
 
 import (
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/sim/faults"
 )
 
 // A review lets a ready workload test its own violation with further runs. It returns the result that counts.

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/shadow"
@@ -20,7 +21,6 @@ import (
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 	"seedbed.example/storage"
 )

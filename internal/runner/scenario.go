@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A Scenario is a named test of a system. Build creates the cluster for each run; the

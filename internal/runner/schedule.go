@@ -3,8 +3,8 @@ package runner
 import (
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A schedule draws when a client sends its operations: in bursts, because races

@@ -11,8 +11,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/clock"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Setup is scenarios.Setup, which has its documentation.

@@ -6,8 +6,8 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // followsList reports whether a list of steps decides the fault phase.

@@ -14,10 +14,10 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/spectest"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // An audit is a cluster that checks from the inside that nothing happens to it which its setup rules out. It knows nothing

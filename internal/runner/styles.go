@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Some styles of the default search are drawn here and not by the profile "mix", because they depend on the setup: on

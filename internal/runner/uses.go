@@ -3,10 +3,10 @@ package runner
 import (
 	"slices"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Most fields of a Setup apply to every run. The others request something that only some runs have, and that a whole

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A worker is idle nearly all the time, and done with a job in milliseconds. So a fault at a random time finds it with

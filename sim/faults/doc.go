@@ -7,9 +7,12 @@
 //	at 1s, for 500ms: partition the servers into {1,2} | {3,4,5}
 //	from 2s on: drop 20% of messages
 //
-// Plans are read and written as JSON ([ReadPlan], [Plan.WriteJSON]), or drawn
-// at random by a [Profile] such as network, crash or swarm. [Inject] schedules
+// Plans are read and written as JSON ([ReadPlan]), or drawn
+// at random by a profile such as network, crash or swarm. [Inject] schedules
 // a plan on a world.
+//
+// Each kind of fault is a type, such as [Crash]. docs/reference/faults.md explains
+// the kinds and their fields.
 //
 // Some faults affect single messages or writes: a lost message, a torn sector.
 // Each of these is a choice of its own, made when the message is sent or the

@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func TestFaultsOfAnAPI(t *testing.T) {

@@ -19,6 +19,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
@@ -29,7 +30,6 @@ import (
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

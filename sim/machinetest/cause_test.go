@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // stuckAfterCrash runs a program that writes a file without syncing it, and calls restarted after a crash. If that has lost

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 var firstServer = []sim.NodeID{1}

@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A shelf is the state of a small service. It is a variable of the test, so only a handler can lose any of it.

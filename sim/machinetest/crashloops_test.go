@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func TestDiskExcusesOnlyTheCrashLoopsThatItCanCause(t *testing.T) {

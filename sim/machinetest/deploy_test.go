@@ -11,13 +11,13 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func readPlan(t *testing.T, entries ...string) faults.Plan {

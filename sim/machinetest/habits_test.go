@@ -15,13 +15,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // These tests have services with habits that a simple workload would misjudge. Variables of the test stand in for disks.

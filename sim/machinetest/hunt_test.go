@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A hunt with machines makes runs in worker processes. They must be the runs that it would make itself.

@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -24,7 +25,6 @@ import (
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A slowOutbox keeps each order in a file, and has a job that mails those.

@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func TestListIsReadToItsLastPage(t *testing.T) {

@@ -15,10 +15,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios/web"
-	"seedbed.example/sim/faults"
 )
 
 // ledger returns a service that keeps all promises, unless it has a bug. The path of a request has its names.

@@ -12,13 +12,13 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // compactingLog returns a service that rewrites its log once. With the bug it removes the old one before it renames the

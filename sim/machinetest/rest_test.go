@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
@@ -19,7 +20,6 @@ import (
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A poller is a service that lists names, and does something else ten times a second. Its state is that of the test.

@@ -14,6 +14,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch"
@@ -21,7 +22,6 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // notesService returns a test of notes. Promise has the fields that are not calls, and may have others.

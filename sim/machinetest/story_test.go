@@ -13,13 +13,13 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // storyOfPosts explains a run in which a client for each body posts it at the same time. Its violation is about "p7".

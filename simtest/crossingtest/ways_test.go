@@ -19,6 +19,7 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/strategy"
@@ -29,7 +30,6 @@ import (
 	"seedbed.example/internal/teach/whatif"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/simtest"
 )
 

@@ -6,9 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A witness collects what the runs of one world have observed, in this process or in another one.

@@ -50,7 +50,7 @@ func stepsOf(t *tree) []step {
 		}},
 		{name: "sweeps", text: usesTheTagSlow, files: []string{
 			"internal/dev/slow", "internal/dev/sweeps", "examples/flaws", "protocols", "checkers", "models",
-			"scenarios/builtin", "internal/bundled", "sim/faults", "internal/pipeline/*shrinker", "fleet/programs_test.go",
+			"scenarios/builtin", "internal/bundled", "internal/faults", "internal/pipeline/*shrinker", "fleet/programs_test.go",
 		}},
 		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
 		{name: "race", tests: []string{".", "fleet"}, builds: []string{tool}},

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/triage"
 	pages "seedbed.example/internal/report/page"
 	"seedbed.example/internal/runner"
 	"seedbed.example/models"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

@@ -19,13 +19,13 @@ import (
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/dev/historytest"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/playground"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func unmarshal[T any](t *testing.T, text string) (value T) {

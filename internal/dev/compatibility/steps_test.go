@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/sim/faults"
 )
 
 // withOnlyItsList returns a repro whose first run has no faults. If its failure needs one, only the list can show it.

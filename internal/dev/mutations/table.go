@@ -16,7 +16,7 @@ const (
 // sweeps over seeds long enough.
 var table = []mutation{
 	{
-		"strikes-beyond-max-down", "sim/faults/strikes.go",
+		"strikes-beyond-max-down", "internal/faults/strikes.go",
 		`if r.MaxDown == 0 {`, `if r.MaxDown >= 0 {`,
 		[]tests{{runner, "EveryLimit"}},
 	},
@@ -26,7 +26,7 @@ var table = []mutation{
 		[]tests{{runner, "EveryLimit"}},
 	},
 	{
-		"cut-keeps-its-length", "sim/faults/strikes.go",
+		"cut-keeps-its-length", "internal/faults/strikes.go",
 		`latest.For = until - latest.At`, ``,
 		[]tests{{runner, "StrikesGive"}},
 	},
@@ -41,14 +41,14 @@ var table = []mutation{
 		[]tests{{"internal/simdisk", ""}, {"internal/guest/linux", ""}},
 	},
 	{
-		"ring-leaves-three-up", "sim/faults/limits.go",
+		"ring-leaves-three-up", "internal/faults/limits.go",
 		"f.Nodes[min(2, len(f.Nodes)):]", "f.Nodes[min(3, len(f.Nodes)):]",
-		[]tests{{"sim/faults", "AtMostMaxDown"}},
+		[]tests{{"internal/faults", "AtMostMaxDown"}},
 	},
 	{
-		"delay-limit-stays", "sim/faults/inject.go",
+		"delay-limit-stays", "internal/faults/inject.go",
 		"\tin.world.EndDelays(0)\n", "",
-		[]tests{{"sim/faults", "Heal"}, {bundled, "ClustersRecover"}},
+		[]tests{{"internal/faults", "Heal"}, {bundled, "ClustersRecover"}},
 	},
 	{
 		"session-link-too-late", "checkers/sessions.go",
@@ -314,9 +314,9 @@ var table = []mutation{
 		[]tests{{runner, "ListPausesNoClient"}},
 	},
 	{
-		"client-pause-too-long", "sim/faults/limits.go",
+		"client-pause-too-long", "internal/faults/limits.go",
 		`case ClientPause, Stall:`, `case Stall:`,
-		[]tests{{"sim/faults", "PauseOfAClient"}},
+		[]tests{{"internal/faults", "PauseOfAClient"}},
 	},
 	{
 		"passing-list-kept", "internal/pipeline/stepshrinker/shrink.go",

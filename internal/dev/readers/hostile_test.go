@@ -12,10 +12,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // fragments mean something in at least one of the formats.

@@ -14,12 +14,12 @@ import (
 	renderer "github.com/yuin/goldmark/renderer/html"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func TestGoldmarkGivesPostMortemBack(t *testing.T) {

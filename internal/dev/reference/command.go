@@ -11,8 +11,8 @@ import (
 
 	"seedbed.example/cli"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/scenarios/builtin"
-	"seedbed.example/sim/faults"
 )
 
 // beCommand makes this process the seedbed command if [seedbed] has started it.

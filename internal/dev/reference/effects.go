@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"seedbed.example/sim/faults"
+	"seedbed.example/internal/faults"
 )
 
 // effectsOfFaults returns the table of the other kinds that an entry of Setup.Without excludes.

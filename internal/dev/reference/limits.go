@@ -25,7 +25,7 @@ var limits = []struct{ dir, name, what, beyond string }{
 	{"internal/pipeline/replayer", "eventsBesideList", "the same, if the file has a list of steps", "the file passes"},
 	{"internal/pipeline/replayer", "nearbyMachineRuns", "runs near its faults, with machines or programs", "the file passes"},
 	{"internal/pipeline/runspec", "MaxBytes", "bytes in a repro file", "an error"},
-	{"sim/faults", "maxPlanBytes", "bytes in a plan file", "an error"},
+	{"internal/faults", "maxPlanBytes", "bytes in a plan file", "an error"},
 	{"internal/historyfile", "MaxLine", "bytes in an event of a history, or in a line of a log", "an error"},
 	{"internal/historyfile", "maxDepth", "nesting of the values in an event", "an error"},
 	{"cli", "maxWorkers", "`--workers`", "an error"},

@@ -11,9 +11,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/dev/compatibility"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/historyfile"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/sim/faults"
 )
 
 func TestMain(m *testing.M) {

@@ -8,12 +8,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Echo returns a scenario whose result depends on every field of a RunSpec.

@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"seedbed.example/internal/conduct/steer"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/console"
 	"seedbed.example/internal/guest/sabotage"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // An Executor says how the runs of a scenario are made. Only Sabotage changes a run that ends.

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/judge"
@@ -14,7 +15,6 @@ import (
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // An Outcome is what a [Pool] returns of a run. It is small, so that many can wait for a slow run before them, and a

@@ -9,12 +9,12 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A worker makes the runs of a pool, one at a time. Whether a world has machines shows only when it runs, so a worker

@@ -10,9 +10,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
-	"seedbed.example/sim/faults"
 )
 
 // Facts are all that the verdict of a hunt depends on. They include the runs that were made before it was resumed.

@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

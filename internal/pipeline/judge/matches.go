@@ -7,9 +7,9 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // Matches is what the faults of a given plan have met in some runs. A fault with a misspelled name meets nothing, and

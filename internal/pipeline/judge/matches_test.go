@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // BenchmarkLongPlan runs and judges a plan of crashes. The short plan is the baseline: an entry should cost about as much

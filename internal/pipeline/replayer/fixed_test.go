@@ -11,13 +11,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // These tests are about files whose own run holds, and which must not simply pass.

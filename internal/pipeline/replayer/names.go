@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A name is a part of a saved run that comes from the code under test, and is lost when that is refactored.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A neighborhood is an endless sequence of runs near a saved one. No single way to vary a run finds all failures again,

@@ -8,10 +8,10 @@ import (
 
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Faults and steps have the numbers of their nodes, which change when the world gets another node before them.

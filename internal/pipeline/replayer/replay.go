@@ -13,12 +13,12 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/toolchain/origin"
-	"seedbed.example/sim/faults"
 )
 
 // A Replay is the result of running a repro again.

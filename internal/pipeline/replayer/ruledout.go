@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // exceedsMaxDelay returns why a saved run that has held says nothing, if today's limit on delays is the reason. Otherwise it

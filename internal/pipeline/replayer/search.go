@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A search looks for the failure of a saved run that holds today.

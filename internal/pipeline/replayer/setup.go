@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A file keeps all parameters of its run, and its faults. But what a system has to survive is for today's Setup to say.

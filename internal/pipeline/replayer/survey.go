@@ -8,13 +8,13 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A survey learns from runs which names the code has today.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A variation draws the changes that make one run of a search from a given one. None modifies its argument.

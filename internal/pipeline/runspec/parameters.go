@@ -12,8 +12,8 @@ import (
 
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // ReadParameters returns a configuration with parameters such as "clients=10". The value of

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Texts returns the entries of a plan as text, by which they can be compared.

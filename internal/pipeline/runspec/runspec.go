@@ -5,9 +5,9 @@ import (
 	"maps"
 
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // MaxBytes is the largest file with a run or a plan that is read.

@@ -3,9 +3,9 @@ package shrinker
 import (
 	"slices"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // aimFault replaces several timed faults of a run with machines by one that is aimed at an operation, as in a sweep.

@@ -3,8 +3,8 @@ package shrinker
 import (
 	"testing"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 func TestServiceIsShrunkUntilItIsTiny(t *testing.T) {

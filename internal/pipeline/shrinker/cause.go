@@ -8,8 +8,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A cause says what a shrunk failure needs. Plans are a poor guide to that: a partition, a pause, and even a crash may

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // Some faults count events. "The 21st sync fails" seems to need the twenty operations that sync before it. The reduction in

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A Group is failures that are likely the same bug: when shrunk, they have a symptom in common, and the same

@@ -7,12 +7,12 @@ import (
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/envelope"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A target says which operations of servers a fault with a rate can hit.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/delta"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // minimize removes and simplifies parts of the best run until no single part can

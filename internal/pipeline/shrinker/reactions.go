@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A fault that reacts says how a failure was found, and not what has caused it. But it follows the run: it strikes at the

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Resampling looks for the violation in random small runs: few operations, less

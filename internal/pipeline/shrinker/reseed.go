@@ -3,9 +3,9 @@ package shrinker
 import (
 	"math"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // reseeds is the number of seeds with which a smaller configuration is tried.

@@ -5,9 +5,9 @@ import (
 	"sort"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A service gets two or three times the runs of its search, which are often a hundred. So the steps that remove

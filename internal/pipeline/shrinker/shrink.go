@@ -10,11 +10,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A Shrink looks for the smallest run that violates the same property as a given

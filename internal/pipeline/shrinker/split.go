@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A crash loop or a rate says how a failure was found, and not what has caused it. Usually one of its crashes or lost

@@ -6,8 +6,8 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A start is a way to turn a run into a list.

@@ -7,9 +7,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A lateSyncer answers before it syncs, and notes after a restart that its record is gone.

@@ -9,9 +9,9 @@ import (
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/dev/spectest"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
-	"seedbed.example/sim/faults"
 )
 
 func run(t testing.TB, s *runner.Scenario, config runner.Config) *runner.Result {

@@ -2,8 +2,8 @@ package stepshrinker
 
 import (
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // absentFrom returns the [steplist.Implicit] kinds of fault whose effects a failing run does not have. Its list must do

@@ -12,9 +12,9 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A candidate is a list, with the faults that are no steps.

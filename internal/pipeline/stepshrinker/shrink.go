@@ -12,10 +12,10 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A Shrink looks for the shortest list of steps with a failure.

@@ -13,13 +13,13 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // An election has two candidates, which keep asking one voter. The voter forgets its vote in a crash, unless it is durable.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // A run that violates liveness goes on until its bound has passed, and each shorter list that still fails would pay for

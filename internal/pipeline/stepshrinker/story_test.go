@@ -10,12 +10,12 @@ import (
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // lateInSpan is after the operations of these tests, and before the faults end.

@@ -8,13 +8,13 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/toolchain/origin"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A Repro describes one run so that it can be repeated: its scenario,

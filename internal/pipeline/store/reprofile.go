@@ -16,9 +16,9 @@ import (
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // ReproVersion is the version of the repro files that are written. [ReadRepro] reads this and all earlier versions.

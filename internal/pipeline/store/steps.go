@@ -9,9 +9,9 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A ListedRun is the second run of a repro: the same failure as a short list of steps. It has the parameters and the

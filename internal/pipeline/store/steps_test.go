@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/sim/faults"
+	"seedbed.example/internal/faults"
 )
 
 func TestStepsAreReadAsTheyWereWritten(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // translations turn an override with a key that a bundled scenario once had into those that mean the same today. They

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // anyInput draws for each seed the parameters of the run, and either a profile or a plan of

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"seedbed.example/internal/choicelog"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A deviation is one difference from the benign run: another answer to a choice,

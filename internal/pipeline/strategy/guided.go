@@ -4,10 +4,10 @@ import (
 	"iter"
 	"slices"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // generationSize is the number of runs that the guided search chooses at a

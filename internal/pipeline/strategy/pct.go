@@ -4,10 +4,10 @@ import (
 	"iter"
 	"slices"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // defaultChanges is the approximate number of priority changes per run. It is

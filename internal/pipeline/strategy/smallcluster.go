@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/sim/faults"
 )
 
 // smallCluster has the parameters of an exhaustive search that nobody has set. The number of runs grows with the number of

@@ -12,12 +12,12 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A Coverage is how far a sweep has come.

@@ -3,12 +3,12 @@ package triage
 import (
 	"context"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 // counterfactual makes a run with which a report compares r. It goes where no search has been, and so may not end: all

@@ -9,11 +9,11 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // mostMessages is how many lost and late messages of a list are tested.

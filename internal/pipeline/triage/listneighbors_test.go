@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/triage"
@@ -15,7 +16,6 @@ import (
 	"seedbed.example/network"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A watcher gives up on its peer if it has heard nothing for a while, even if it has been paused itself.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
@@ -15,7 +16,6 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A listener gives up on its peer unless it has had three heartbeats by the time of its check.

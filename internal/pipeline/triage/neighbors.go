@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/runspec"
@@ -13,7 +14,6 @@ import (
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // fewEffects is how many neighbors a run has at most. Nobody follows a story with more causes.

@@ -137,7 +137,7 @@ var (
 		html internal io log math net os reflect regexp runtime strings sync syscall testing text time unique weak
 		pgregory.net/rapid go.uber.org/zap github.com/sirupsen/logrus github.com/rs/zerolog github.com/prometheus
 		google.golang.org/protobuf/internal`)
-	ownMachinery = strings.Fields(`sim sim/choice sim/faults sim/live sim/postgres sim/redis clock network storage scenarios
+	ownMachinery = strings.Fields(`sim sim/choice sim/faults internal/faults sim/live sim/postgres sim/redis clock network storage scenarios
 		protocols/wal protocols/internal/batch internal/engine internal/host internal/runner internal/record internal/watch
 		internal/conduct internal/shadow internal/simdisk internal/simnet internal/tcp internal/checklog internal/choicelog`)
 )

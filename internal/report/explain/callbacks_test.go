@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A decider tells its test what it has decided, and keeps nothing of it.

@@ -12,11 +12,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
-	"seedbed.example/sim/faults"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the explanations in testdata again")

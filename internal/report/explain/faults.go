@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A fault is one that began before the violation, with what it did.

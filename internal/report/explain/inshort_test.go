@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func TestShortFormKeepsTheLastDecisionsOfALongStory(t *testing.T) {

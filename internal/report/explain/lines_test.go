@@ -10,12 +10,12 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/models"
 	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // notableDelay is the shortest delay that a protocol may reasonably rule out.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/record"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // Needs are the faults that a failure needs. Each was tested: the run without it does not fail in that way.

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/narrate"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/record/sketch"
@@ -18,7 +19,6 @@ import (
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/simhttp"
 )
 

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A deafServer answers nothing, and reports all requests as waiting.

@@ -3,10 +3,10 @@ package explain
 import (
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // An Episode is a period of a run: a fault, or a state of a node.

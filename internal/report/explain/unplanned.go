@@ -10,9 +10,9 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // UnplannedFaults describes the faults of a recorded run, up to its violation,

@@ -9,10 +9,10 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // An adapter wraps a library, all of whose state is in one field.

@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // NameFault returns words for an entry of a run's plan that fit [Neighbor.Without].

@@ -27,7 +27,7 @@ func WriteTrace(out io.Writer, name string, r *runner.Result) error {
 		}
 	}
 	trace := r.World.Trace()
-	trace.Mark(explain.Evidence(r)...)
+	r.World.Mark(explain.Evidence(r)...)
 	trace = withoutSecrets(trace)
 	if slices.Contains([]string{".jsonl", ".json"}, filepath.Ext(name)) {
 		return trace.WriteJSON(out)

@@ -8,13 +8,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 func flawedWorld(name string) func(*sim.World) scenarios.Setup {

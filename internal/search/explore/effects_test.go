@@ -11,13 +11,13 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 type heartbeat struct{}

@@ -9,13 +9,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func renew(t *testing.T, r *store.Repro, s *runner.Scenario) *replayer.Replay {

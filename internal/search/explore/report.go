@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/diagnosis"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
@@ -21,7 +22,6 @@ import (
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // A Report is the result of a hunt.

@@ -16,6 +16,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/pipeline/shrinker"
@@ -23,7 +24,6 @@ import (
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 var rewrite = flag.Bool("rewrite", false, "find new runs for the repro files in testdata")

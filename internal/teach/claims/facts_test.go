@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 	"seedbed.example/sim/history"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // partitions draws the faults of a run as Jepsen's nemesis does: partitions and their ends take turns, at random

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // ask sends a request to a store, and returns the reply.

@@ -11,8 +11,8 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // An Action is what the user has done at one time of a run. It changes nothing before that time.

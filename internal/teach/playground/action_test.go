@@ -13,10 +13,10 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // past returns the events before a time. Their IDs are left out, since a crash can cut a handler short. So are the

@@ -12,12 +12,12 @@ import (
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // version is the latest of the format of an experiment, which the address of the page stores.

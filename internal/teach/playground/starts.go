@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 // starts returns those of the bundled scenarios, by their IDs. Their times fit the seed 1, which a test checks.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
-	"seedbed.example/sim/faults"
 )
 
 type note int

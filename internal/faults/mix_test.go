@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // stylesOf returns how many of 1000 runs of the mix have each style.

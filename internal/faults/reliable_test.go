@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func TestReliableNodesKeepMemoryDiskAndClock(t *testing.T) {

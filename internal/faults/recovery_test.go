@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // Every world gets kills and errors of its disks, unless its test excludes them or the faults that they go beyond.

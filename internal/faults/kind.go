@@ -19,6 +19,9 @@ type Kind struct {
 	traits     traits
 }
 
+// TypeOf returns the type of the faults of a kind.
+func TypeOf(k Kind) reflect.Type { return reflect.TypeOf(k.sample) }
+
 // Kinds returns all kinds of fault.
 func Kinds() []Kind { return slices.Clone(kinds) }
 

@@ -6,9 +6,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func drawShape(t *rapid.T) faults.Shape {

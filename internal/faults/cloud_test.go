@@ -3,9 +3,9 @@ package faults_test
 import (
 	"testing"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // kindsDrawnBy returns the kinds in some plans of a profile, with those that are aimed at a place.

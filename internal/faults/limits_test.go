@@ -10,9 +10,9 @@ import (
 
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 // A worker sends a message to all other servers, and syncs its disk, every 20 ms. It halts if

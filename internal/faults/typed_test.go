@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/sim/faults"
+	"seedbed.example/internal/faults"
 )
 
 func TestMistypedPlans(t *testing.T) {

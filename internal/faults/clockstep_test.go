@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 func stepsOf(profile string, s faults.Shape) (steps []time.Duration) {

@@ -12,9 +12,9 @@ import (
 
 	"seedbed.example/clock"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
-	"seedbed.example/sim/faults"
 )
 
 var shape = faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Ask", "Answer"}, Points: []string{"asked", "answered"}, Alternatives: []string{"ask twice", "answer late"},
