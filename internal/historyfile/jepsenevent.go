@@ -295,7 +295,7 @@ func (d *jepsenDecoder) readProcess(e *jepsenEvent, ofData bool, line int) (bool
 		d.ignore(e, ofData && string(e.f.name()) != "crash", line)
 		return false, nil
 	case e.process.isNil() && (ofData || e.kind != infoEvent || e.f.isNil() && d.unnamed):
-		if d.unnamed = true; e.kind == invokeEvent && d.rec.open[0] != nil && !d.named {
+		if d.unnamed = true; e.kind == invokeEvent && d.rec.open.get(0) != nil && !d.named {
 			return false, errors.New("a call before the previous one has returned: " +
 				"want a :process in each event, to tell which call a return belongs to")
 		}

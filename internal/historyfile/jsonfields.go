@@ -3,7 +3,6 @@ package historyfile
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -36,12 +35,38 @@ var fieldNames = [extraField]string{
 
 func (f field) String() string { return fieldNames[f] }
 
+// fieldNamed is a switch, since that is faster than a map or a loop.
 func fieldNamed(name []byte) field {
-	i := slices.Index(fieldNames[:], string(name))
-	if i < 0 {
+	switch string(name) {
+	case "client":
+		return clientField
+	case "at":
+		return atField
+	case "event":
+		return eventField
+	case "f":
+		return fField
+	case "key":
+		return keyField
+	case "old":
+		return oldField
+	case "value":
+		return valueField
+	case "from":
+		return fromField
+	case "to":
+		return toField
+	case "amount":
+		return amountField
+	case "found":
+		return foundField
+	case "applied":
+		return appliedField
+	case "final":
+		return finalField
+	default:
 		return extraField
 	}
-	return field(i)
 }
 
 // A fieldSet has a bit for each field.
@@ -134,11 +159,10 @@ func describe(v *value) string {
 // jsonInteger returns the integer in a field. It may be a string, as JavaScript and Protocol
 // Buffers write integers of 64 bits.
 func jsonInteger(v *value, name string) (int64, error) {
-	n, err := strconv.ParseInt(string(v.text), 10, 64)
-	if err != nil {
-		return 0, fmt.Errorf("field %q is %s: want an integer of at most 64 bits", name, describe(v))
+	if n, ok := parseInteger(v.text); ok {
+		return n, nil
 	}
-	return n, nil
+	return 0, fmt.Errorf("field %q is %s: want an integer of at most 64 bits", name, describe(v))
 }
 
 func jsonBool(v *value, f field) (bool, error) {

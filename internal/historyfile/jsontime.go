@@ -3,7 +3,6 @@ package historyfile
 import (
 	"fmt"
 	"math"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -23,8 +22,7 @@ const (
 )
 
 func (c *jsonClock) read(v *value) (time.Duration, error) {
-	ns, err := strconv.ParseInt(string(v.text), 10, 64)
-	isNumber := err == nil
+	ns, isNumber := parseInteger(v.text)
 	at, notation := time.Duration(ns), inNanoseconds
 	if !isNumber {
 		var t time.Time

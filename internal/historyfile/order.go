@@ -14,7 +14,7 @@ import (
 // they never put two operations the other way round, as they do if the files of several clients were
 // concatenated, or if the clients have different clocks.
 type order struct {
-	clients map[int]*clientTimes // nothing ranges over it
+	clients perClient[clientTimes]
 	events  uint64
 	// guessed has, by their positions, the events that are sorted by another time than their own: one
 	// without a time has the latest so far. Nothing ranges over it.
@@ -45,13 +45,12 @@ type moment struct {
 // add adds the event of a client, and tells the recorder if it contradicts those before it.
 func (o *order) add(r *recorder, e *jepsenEvent, line int) {
 	if o.guessed == nil {
-		o.clients = make(map[int]*clientTimes)
 		o.guessed = make(map[uint64]time.Duration)
 	}
-	c := o.clients[e.client]
+	c := o.clients.get(e.client)
 	if c == nil {
 		c = new(clientTimes)
-		o.clients[e.client] = c
+		o.clients.set(e.client, c)
 	}
 	const advice = "want the events of all clients in the order in which they happened, with times of one clock"
 	switch {

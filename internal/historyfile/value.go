@@ -3,6 +3,7 @@ package historyfile
 import (
 	"bytes"
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 
@@ -82,8 +83,29 @@ func (v *value) integer() (int64, bool) {
 	if v.kind != numberValue {
 		return 0, false
 	}
-	n, err := strconv.ParseInt(string(v.text), 10, 64)
-	return n, err == nil
+	return parseInteger(v.text)
+}
+
+// parseInteger is [strconv.ParseInt] for bytes, without a plus sign.
+func parseInteger(text []byte) (int64, bool) {
+	digits, negative := text, len(text) > 0 && text[0] == '-'
+	if negative {
+		digits = text[1:]
+	}
+	if len(digits) == 0 || len(digits) > len("9223372036854775807") {
+		return 0, false
+	}
+	var n uint64
+	for _, c := range digits {
+		if !isDigit(c) {
+			return 0, false
+		}
+		n = 10*n + uint64(c-'0')
+	}
+	if negative {
+		return -int64(n), n <= -math.MinInt64
+	}
+	return int64(n), n <= math.MaxInt64
 }
 
 func isDigit(c byte) bool { return c-'0' < 10 }
