@@ -89,10 +89,10 @@ func (a *Actor) transmit(now time.Duration, receiver *Actor, kind *Kind, m Messa
 		*delivery = simnet.Delivery{Copies: 1}
 		return delivery
 	case operation == nil:
-		*delivery = w.network.Send(now, from, to, kind.Network, sizeOf(m))
+		w.network.Transmit(now, from, to, kind.Network, sizeOf(m), simnet.Fate{}, delivery)
 	default:
 		w.current.flight.Event = w.queue.seq // its arrival is queued next
-		*delivery, w.current.flight.Undelayed = w.network.SendFated(now, from, to, kind.Network, sizeOf(m), operation.Fate)
+		w.current.flight.Undelayed = w.network.Transmit(now, from, to, kind.Network, sizeOf(m), operation.Fate, delivery)
 	}
 	w.hash.add(uint64(now)<<2|uint64(delivery.Copies), uint64(from)<<48^uint64(to)<<32^kind.hash)
 	return delivery

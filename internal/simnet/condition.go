@@ -136,7 +136,6 @@ func (n *Network) combine(s *linkState, l *link, kind *envelope.Kind) (others bo
 	}
 	s.impaired = s.duplicate > 0 || s.corrupt > 0 || s.ordered || s.reorder > 0 || s.delay > 0 || s.holdUntil > 0 ||
 		s.bandwidth > 0 || s.latency != base
-	s.intact = !s.impaired && !s.cut && s.loss <= 0
 	return others
 }
 
@@ -144,7 +143,6 @@ func (n *Network) combine(s *linkState, l *link, kind *envelope.Kind) (others bo
 type linkState struct {
 	cut, ordered                             bool
 	impaired                                 bool // by more than cuts, losses and latency
-	intact                                   bool // neither impaired nor cut, and without losses
 	loss, duplicate, corrupt, reorder, delay choice.Rate
 	delayBy, holdUntil                       time.Duration
 	bandwidth                                int64

@@ -301,34 +301,3 @@ func TestKeysOfChoicesNeverChange(t *testing.T) {
 		t.Errorf("existing repro files are no longer valid (-want +got):\n%s", diff)
 	}
 }
-
-func TestSendIntactDecidesAsSendDoes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		fast, kind := newNetwork(choice.Seed(1))
-		plain, _ := newNetwork(choice.Seed(1))
-		for _, n := range []*simnet.Network{fast, plain} {
-			n.SetLatency(network.Uniform(time.Millisecond, time.Second))
-		}
-		if _, ok := fast.SendIntact(2, 1, kind); !ok {
-			t.Fatal("a message is not intact without conditions")
-		}
-		plain.Send(0, 2, 1, kind, 100)
-		c := drawCondition(t)
-		handle := fast.Impose(c)
-		plain.Impose(c)
-		for i := range 20 {
-			if i == 10 {
-				fast.Remove(handle)
-				plain.Remove(handle)
-			}
-			delay, ok := fast.SendIntact(1, 2, kind)
-			got := simnet.Delivery{Copies: 1, Delay: [2]time.Duration{delay}}
-			if !ok {
-				got = fast.Send(0, 1, 2, kind, 100)
-			}
-			if want := plain.Send(0, 1, 2, kind, 100); got != want {
-				t.Fatalf("message %d: %+v, want %+v", i, got, want)
-			}
-		}
-	})
-}

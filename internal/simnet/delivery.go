@@ -56,21 +56,11 @@ const quantiles = 1 << 20
 // maxDelay limits each delay, so that sums of delays do not overflow.
 const maxDelay = 10 * 365 * 24 * time.Hour
 
-// Send decides what happens to a message that is sent now. Kind is the number
-// of its type, as returned by [Network.Kind], and bytes its size.
-func (n *Network) Send(now time.Duration, from, to, kind, bytes int) (d Delivery) {
-	n.send(now, from, to, kind, bytes, Fate{}, &d)
-	return d
-}
-
-// SendFated is [Network.Send] for a message with a fate of its own. It also returns when the message would
-// arrive without [Fate.Late], or 0 if its arrival can't be moved.
-func (n *Network) SendFated(now time.Duration, from, to, kind, bytes int, fate Fate) (d Delivery, undelayed time.Duration) {
-	undelayed = n.send(now, from, to, kind, bytes, fate, &d)
-	return d, undelayed
-}
-
-func (n *Network) send(now time.Duration, from, to, kind, bytes int, fate Fate, d *Delivery) (undelayed time.Duration) {
+// Transmit decides what happens to a message that is sent now, and stores that in d. Kind is the number of its type, as
+// returned by [Network.Number], and bytes its size. It returns when the message would arrive without [Fate.Late], or 0 if
+// its arrival can't be moved.
+func (n *Network) Transmit(now time.Duration, from, to, kind, bytes int, fate Fate, d *Delivery) (undelayed time.Duration) {
+	*d = Delivery{}
 	l, f := n.flow(from, to, kind)
 	index := f.next()
 	if f.cut {
@@ -107,20 +97,6 @@ func (n *Network) send(now time.Duration, from, to, kind, bytes int, fate Fate, 
 		n.arriveBy(now+n.longestDelay, l, now, d)
 	}
 	return undelayed
-}
-
-// SendIntact is a faster [Network.Send] for a message that no condition affects, and returns the time until it
-// arrives. For any other message it does nothing, and ok is false.
-func (n *Network) SendIntact(from, to, kind int) (delay time.Duration, ok bool) {
-	f := n.current(from, to, kind)
-	if f == nil {
-		_, f = n.renewFlow(from, to, kind)
-	}
-	if !f.intact {
-		return 0, false
-	}
-	index := f.next()
-	return f.latency.Quantile(n.source.Choose(&f.latencyTopic, index, quantiles)), true
 }
 
 func (n *Network) occurs(f *flow, domain rareDomain, index uint64, rate choice.Rate) bool {

@@ -119,7 +119,7 @@ func (n *Network) Grow(endpoints int) {
 	}
 }
 
-// Kind returns the number of a message type, for [Network.Send] and
+// Kind returns the number of a message type, for [Network.Transmit] and
 // [Network.Arrives].
 func (n *Network) Kind(name string) int {
 	return n.Number(envelope.Kind{Type: name})
