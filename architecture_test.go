@@ -132,7 +132,7 @@ func TestArchitectureIsShortAndNamesTheLayers(t *testing.T) {
 // The page names only groups of packages, so each package must explain itself.
 func TestEachInternalPackageHasAComment(t *testing.T) {
 	for path, found := range packages(t) {
-		if within(path, "internal") && len(found.GoFiles) > 0 && found.Doc == "" {
+		if within(path, "internal") && len(found.GoFiles) > 0 && found.Doc == "" && !strings.Contains(path, "/_") {
 			t.Errorf("package %s has no comment", path)
 		}
 	}

@@ -105,6 +105,7 @@ type Config struct {
 	Mistake    string            // ID of the injected bug, "" for none
 	Plan       faults.Plan       // nil: drawn from the seed by the profile that the parameter "faults" names
 	Choices    choice.Mode       // how choices are made; by default by the seed
+	Overrides  []choice.Override // answers to single choices, which replace those of Choices
 	Source     choice.Source     // replaces Choices for one run; no repro file can name it
 	Record     bool              // record a trace
 	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
@@ -117,8 +118,8 @@ type Config struct {
 
 func (c Config) inner() runner.Config {
 	return runner.Config{
-		Seed: c.Seed, Parameters: c.Parameters, Mistake: c.Mistake, Plan: c.Plan, Choices: c.Choices, Source: c.Source,
-		Record: c.Record, Guard: c.Guard, EventLimit: c.EventLimit, Mixed: c.Mixed,
+		Seed: c.Seed, Parameters: c.Parameters, Mistake: c.Mistake, Plan: c.Plan, Choices: c.Choices, Overrides: c.Overrides,
+		Source: c.Source, Record: c.Record, Guard: c.Guard, EventLimit: c.EventLimit, Mixed: c.Mixed,
 	}
 }
 

@@ -71,7 +71,7 @@ func TestItImportsOnlyWhatItNeeds(t *testing.T) {
 
 	// Packages net and os/user use cgo.
 	heavy := regexp.MustCompile(`^(cli|simtest|scenarios/builtin|protocols/.*|net|net/http|os/user|runtime/cgo|go/.*|text/template)$`)
-	ofRaft := regexp.MustCompile(`^protocols/(raft|raft/kv|encoding|mistake|replog|rpc|tally|values|wal|backoff)$`)
+	ofRaft := regexp.MustCompile(`^protocols/(raft|raft/kv|encoding|mistake|replog|rpc|tally|values|wal|backoff|internal/batch)$`)
 	for _, path := range imported {
 		if heavy.MatchString(path) && !ofRaft.MatchString(path) {
 			t.Errorf("the example depends on %s", path)

@@ -24,7 +24,8 @@ func loadSource() (*source, error) {
 		packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./cli", "./simtest", "./checkers/...", "./clock",
 		"./models", "./internal/engine", "./internal/runner", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
-		"./internal/faults", "./internal/historyfile", "./internal/base/...", "./internal/toolchain/...",
+		"./internal/faults", "./internal/watch/...", "./internal/record/...", "./internal/conduct/...", "./internal/guest/sabotage",
+		"./internal/historyfile", "./internal/base/...", "./internal/toolchain/...",
 		"./internal/report/...", "./internal/pipeline/...", "./internal/search/...")
 	if err != nil {
 		return nil, err
