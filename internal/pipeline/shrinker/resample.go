@@ -47,7 +47,7 @@ type sampler struct {
 // resampleLongPlan replaces the best run by a random small one if it still has
 // many faults.
 func (sh *shrinker) resampleLongPlan(samples uint64) {
-	if len(sh.best.Plan) <= fewFaults {
+	if len(sh.best.Plan) <= fewFaults || !sh.maySample() {
 		return
 	}
 	_, sh.shrunk.After = sh.measure()

@@ -22,12 +22,12 @@ func (sh *shrinker) reseed() {
 	sh.reseedParameters()
 	sh.removeFaults(nil)
 	sh.reseedPrograms()
-	if !sh.endsInList() { // a list is as short if it is made from a long plan
-		sh.resampleLongPlan(samplesAtFirst)
+	sh.resampleLongPlan(samplesAtFirst)
+	if !sh.endsInList() { // a list gains nothing from it
 		sh.reseedFaults()
-		sh.resampleLongPlan(samplesOfLarge)
-		sh.aimFault()
 	}
+	sh.resampleLongPlan(samplesOfLarge)
+	sh.aimFault()
 	_, sh.shrunk.After = sh.measure()
 }
 

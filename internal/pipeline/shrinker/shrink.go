@@ -255,7 +255,7 @@ func (sh *shrinker) endsInList() bool { return !sh.costly() && !sh.PlanOnly }
 // finish makes a run that has been reseeded as small as it can.
 func (sh *shrinker) finish() {
 	sh.minimize()
-	if sh.maySample() {
+	if sh.maySample() && !sh.longStall {
 		sh.resample()
 	}
 	sh.isolateEffects()
@@ -266,7 +266,7 @@ func (sh *shrinker) maySample() bool {
 	const manyFaults = 20 // of which no random run will do with a few
 	isHopeless := len(sh.best.Plan) > manyFaults
 	isOneOfMany := sh.Haste > 1 // its list shows its group, and a random run might have another bug
-	return !sh.longStall && !(sh.endsInList() && (isHopeless || isOneOfMany))
+	return !sh.endsInList() || !isHopeless && !isOneOfMany
 }
 
 // isolateEffects replaces faults with many effects by those that matter. With fewer operations they have fewer.
