@@ -163,9 +163,9 @@ func (a *app) completeSetting(c *cobra.Command, args []string, typed string) ([]
 		for _, p := range s.Parameters {
 			switch {
 			case !named:
-				add(row{p.ID + "=", p.Summary + ": " + p.Range()})
+				add(row{p.ID + "=", p.Summary + ": " + runner.RangeOf(p)})
 			case p.ID == name && p.OneOf == nil && p.Default != "":
-				add(row{name + "=" + p.Default, "the default; " + p.Range()})
+				add(row{name + "=" + p.Default, "the default; " + runner.RangeOf(p)})
 			case p.ID == name:
 				for _, value := range p.OneOf {
 					add(row{name: name + "=" + value})

@@ -222,7 +222,7 @@ func (a *app) listScenario(s *runner.Scenario) {
 	fmt.Fprintf(a.out, "%s\n\n", strings.TrimSuffix(a.paint.Bold.Sprint(s.ID)+": "+s.Summary, ": "))
 	a.printTitle("Parameters", "--set NAME=VALUE")
 	a.printRows(each(s.Parameters, func(p runner.Parameter) row {
-		return row{strings.TrimSuffix(p.ID+"="+p.Default, "="), p.Summary + ": " + p.Range()}
+		return row{strings.TrimSuffix(p.ID+"="+p.Default, "="), p.Summary + ": " + runner.RangeOf(p)}
 	}))
 	if len(s.Mistakes) > 0 {
 		fmt.Fprintln(a.out)

@@ -89,10 +89,6 @@ func (w *World) ClientProgram(name string, c Command) NodeID {
 	return w.host().ClientProgram(name, host.Command(c))
 }
 
-// Versions returns the number of commands with which a server was added: see [World.Program]. It is 0 for a server that
-// has no [Command].
-func (w *World) Versions(id NodeID) int { return w.host().Versions(id) }
-
 // SetVersion chooses which of a server's commands, counted from 0, its next start and all later ones run. The program
 // that is running is not affected. To upgrade a server, call SetVersion, [World.Stop] and [World.Restart].
 func (w *World) SetVersion(id NodeID, version int) { w.host().SetVersion(id, version) }

@@ -58,7 +58,7 @@ func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 			plan = slices.DeleteFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "action" })
 		}
 		plan.Sort()
-		return printedPlan{expectedPart(plan.Limit(shape), stated)}
+		return printedPlan{expectedPart(faults.Limit(plan, shape), stated)}
 	}).Draw(rt, planLabel).Plan
 	if hook, ok := planHooks.Load(streamOf(rt)); ok {
 		return hook.(planHook)(drawnPlan{drawn, shape, lacksActions})
@@ -136,7 +136,7 @@ func leftOf(rt *rapid.T, entry faults.Entry) (_ faults.Entry, stays bool) {
 // simplest replaces an entry by a simpler one as long as there is one that is allowed.
 func simplest(entry faults.Entry, allowed func(faults.Entry) bool) faults.Entry {
 	for {
-		simpler := entry.Simpler()
+		simpler := faults.Simpler(entry)
 		i := slices.IndexFunc(simpler, allowed)
 		if i < 0 {
 			return entry

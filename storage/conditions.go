@@ -59,9 +59,3 @@ type Latency struct {
 	Min   time.Duration
 	Extra time.Duration
 }
-
-// Slowest returns the longest time that an operation takes.
-func (c *Conditions) Slowest() time.Duration {
-	read, write, sync := c.ReadLatency, c.WriteLatency, c.SyncLatency
-	return max(read.Min+read.Extra, write.Min+write.Extra, sync.Min+sync.Extra)
-}

@@ -49,7 +49,7 @@ func (h diskHost) Spend(d time.Duration) {
 	if !hasKernel { // as on a disk that is watched
 		a.CrashIfDue()
 	}
-	d = a.world.UntilDelaysEnd(a.LocalNow(), d, a.world.options.Disk.Slowest())
+	d = a.world.UntilDelaysEnd(a.LocalNow(), d, slowest(&a.world.options.Disk))
 	switch {
 	case d <= 0:
 	case a.world.current.actor != a: // a test uses the disk, not a handler
@@ -215,4 +215,10 @@ func ReachOf(offset, length int64) Reach {
 		return severalSectors
 	}
 	return oneSector
+}
+
+// slowest returns the longest time that an operation takes.
+func slowest(c *storage.Conditions) time.Duration {
+	read, write, sync := c.ReadLatency, c.WriteLatency, c.SyncLatency
+	return max(read.Min+read.Extra, write.Min+write.Extra, sync.Min+sync.Extra)
 }

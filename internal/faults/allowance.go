@@ -132,7 +132,7 @@ func (a *Allowance) exclusionOf(fault Fault) string {
 	if a.excludedBy == nil {
 		return ""
 	}
-	if (Entry{Fault: fault}).Waits() > 0 && a.Excludes("outage") { // it takes minutes too
+	if Waits(Entry{Fault: fault}) > 0 && a.Excludes("outage") { // it takes minutes too
 		return a.excludedBy["outage"]
 	}
 	effects := []string{KindOf(fault)}
@@ -172,12 +172,12 @@ func (a *Allowance) permitsAsPart(kind string) bool {
 	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.traits.part == kind && a.permits(k.ID) })
 }
 
-// Limit is [Plan.Limit], and also leaves out the entries that have an excluded effect.
+// Limit is [Limit], and also leaves out the entries that have an excluded effect.
 func (a Allowance) Limit(p Plan) Plan {
 	if a.excludedBy != nil {
 		p = slices.DeleteFunc(slices.Clone(p), func(e Entry) bool { return a.exclusionOf(e.Fault) != "" })
 	}
-	return p.Limit(a.shape)
+	return Limit(p, a.shape)
 }
 
 // CheckEffects returns an error if an entry of a plan has an effect that [Shape.Without] excludes. [Plan.Check] accepts

@@ -40,7 +40,7 @@ func TestImpossibleDeploymentsAreExplained(t *testing.T) {
 		if want := test[1]; (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %q", test[0], err, want)
 		}
-		if err := plan.Limit(shape).Check(shape); strings.Contains(fmt.Sprint(err), "MaxDown") {
+		if err := faults.Limit(plan, shape).Check(shape); strings.Contains(fmt.Sprint(err), "MaxDown") {
 			t.Errorf("%s: after Limit: %v", test[0], err)
 		}
 	}
@@ -107,7 +107,7 @@ func TestUpgradeOfOneNodeShrinksToAStop(t *testing.T) {
 		Nodes: []sim.NodeID{2}, Version: 1, Every: faults.Duration(2 * time.Second), Grace: faults.Duration(time.Second),
 	}}
 	const want = "at 1s, for 1ms: stop node 2 with SIGTERM, and SIGKILL after 1s"
-	if got := faults.Plan(e.Simpler()).String(); got != want {
+	if got := faults.Plan(faults.Simpler(e)).String(); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -116,7 +116,7 @@ func (d *draw) shuffled(nodes []sim.NodeID) []sim.NodeID {
 	return nodes
 }
 
-// withoutLeaps drops the upgrades and rollbacks that do not lead to a neighboring version, because [Plan.Limit] has
+// withoutLeaps drops the upgrades and rollbacks that do not lead to a neighboring version, because [Limit] has
 // dropped the one before.
 func (p Plan) withoutLeaps() Plan {
 	versions := make(map[sim.NodeID]int)

@@ -16,7 +16,7 @@ const DefaultMaxDrift = 100_000
 // Limit returns the plan without the entries that exceed [Shape.MaxDown], [Shape.MaxDrift] or
 // [Shape.MaxOffset], or need a version that [Shape.Versions] lacks. It also spares the nodes of [Shape.Reliable].
 // The plan must be sorted.
-func (p Plan) Limit(s Shape) Plan {
+func Limit(p Plan, s Shape) Plan {
 	kept := make(Plan, 0, len(p))
 	for _, e := range p {
 		e = e.sparing(s).within(s)

@@ -99,7 +99,7 @@ func (p Plan) Sort() {
 
 // WithAllNodes returns the same plan with every node named in each
 // [Partition]: nodes in no group, which are isolated, get a group of their own.
-func (p Plan) WithAllNodes(nodes int) Plan {
+func WithAllNodes(p Plan, nodes int) Plan {
 	all := slices.Clone(p)
 	for i, e := range all {
 		if partition, ok := e.Fault.(Partition); ok {

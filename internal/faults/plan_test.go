@@ -313,7 +313,7 @@ func TestWithAllNodesNamesIsolatedNodes(t *testing.T) {
 		{Fault: faults.Isolate{Node: 1}},
 	}
 	want := "from 0s on: partition the servers into {1,4,5} | {2} | {3}\nfrom 0s on: partition the servers into {1,2} | {3,4,5}\nfrom 0s on: isolate node 1 from the other servers"
-	if got := plan.WithAllNodes(5).String(); got != want {
+	if got := faults.WithAllNodes(plan, 5).String(); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	if len(plan[0].Fault.(faults.Partition).Groups) != 1 {

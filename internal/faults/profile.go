@@ -303,12 +303,12 @@ func (g *generator) fitsDraw(d *draw) bool {
 	if len(shape.Reliable) < shape.Nodes { // the fault is for the first node, and another one may be drawn
 		shape.Reliable = nil
 	}
-	return f != nil && len(Plan{{Fault: f}}.Limit(shape)) > 0
+	return f != nil && len(Limit(Plan{{Fault: f}}, shape)) > 0
 }
 
 // DrawEntry draws one entry of a kind, which must be one of [Profile.Kinds] for
 // the shape. Faults that damage synced data only affect the disk of node
-// badDisk. Apply [Plan.Limit] to the plan that the entries make.
+// badDisk. Apply [Limit] to the plan that the entries make.
 func (p Profile) DrawEntry(kind string, source choice.Source, shape Shape, badDisk sim.NodeID) Entry {
 	a := p.Allowance(shape)
 	p = a.withRequested()

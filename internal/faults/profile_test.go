@@ -63,7 +63,7 @@ func TestDrawEntryFitsTheShape(t *testing.T) {
 			if got := faults.KindOf(e.Fault); got != kind {
 				t.Errorf("got a %s, want a %s", got, kind)
 			}
-			if err := (faults.Plan{e}).Limit(shape).Check(shape); err != nil {
+			if err := faults.Limit(faults.Plan{e}, shape).Check(shape); err != nil {
 				t.Error(err)
 			}
 			if rot, ok := e.Fault.(faults.BitRot); ok && rot.Node != badDisk {

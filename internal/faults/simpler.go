@@ -12,7 +12,7 @@ import (
 // Simpler returns variants of e that are slightly simpler, for shrinking: with
 // one node less, a rate of 100%, a shorter duration or a rounder time.
 // Replacing an entry by one of its simpler variants, repeatedly, always ends.
-func (e Entry) Simpler() []Entry {
+func Simpler(e Entry) []Entry {
 	var simpler []Entry
 	if turns := e.turns(); len(turns) == 1 { // the version may not matter
 		simpler = append(simpler, Entry{e.At, max(turns[0].For, time.Millisecond), turns[0].Fault})
@@ -156,7 +156,7 @@ func copyOf(list reflect.Value) reflect.Value {
 
 // WithCrashAtPoint returns the plan with one entry less, if entry i pauses nodes at a point of the code and they crash
 // in another entry, probably during the pause: they crash at the point instead. Otherwise it returns nil.
-func (p Plan) WithCrashAtPoint(i int) Plan {
+func WithCrashAtPoint(p Plan, i int) Plan {
 	point, ok := p[i].Fault.(Point)
 	if !ok || point.Then != "pause" {
 		return nil
@@ -177,7 +177,7 @@ func (p Plan) WithCrashAtPoint(i int) Plan {
 // ForNodes returns the plan for a smaller cluster, of nodes 1 to nodes. Other
 // nodes are removed from lists, and entries that are impossible without them
 // are dropped.
-func (p Plan) ForNodes(nodes int) Plan {
+func ForNodes(p Plan, nodes int) Plan {
 	left := Plan{}
 	for _, e := range p {
 		fault := reflect.New(reflect.TypeOf(e.Fault)).Elem()

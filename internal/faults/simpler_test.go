@@ -17,7 +17,7 @@ func TestRepeatedlySimplifyingAnEntryEnds(t *testing.T) {
 			Versions: []int{3, 3, 3}}) {
 			draw := choice.NewStream(seed, "test", "simpler")
 			for steps := 0; ; steps++ {
-				simpler := e.Simpler()
+				simpler := Simpler(e)
 				if len(simpler) == 0 {
 					break
 				}
@@ -36,7 +36,7 @@ func TestRepeatedlySimplifyingAnEntryEnds(t *testing.T) {
 func TestSimplerChangesOneThingAtATime(t *testing.T) {
 	e := Entry{At: 2340 * time.Millisecond, For: 50 * time.Millisecond, Fault: Crash{[]sim.NodeID{1, 3}}}
 	var got []string
-	for _, s := range e.Simpler() {
+	for _, s := range Simpler(e) {
 		got = append(got, s.String())
 	}
 	want := []string{
@@ -58,13 +58,13 @@ func TestCrashAtPointInsteadOfPause(t *testing.T) {
 	pause := Entry{At: time.Second, Fault: Point{Node: 1, Times: 1, Passes: "P", Then: "pause", Nodes: []sim.NodeID{1}, Lasts: 30}}
 	plan := Plan{pause, {At: time.Second, Fault: Crash{[]sim.NodeID{2}}}, {At: 2 * time.Second, Fault: Crash{[]sim.NodeID{1}}}}
 	want := "from 1s on: crash node 1 for 30ns when node 1 reaches \"P\" for the 1st time\nfrom 1s on: crash node 2"
-	if got := plan.WithCrashAtPoint(0); got == nil || got.String() != want {
+	if got := WithCrashAtPoint(plan, 0); got == nil || got.String() != want {
 		t.Errorf("got\n%v\nwant\n%v", got, want)
 	}
-	if got := plan[:2].WithCrashAtPoint(0); got != nil {
+	if got := WithCrashAtPoint(plan[:2], 0); got != nil {
 		t.Errorf("node 1 does not crash, but now it does: %v", got)
 	}
-	if got := plan.WithCrashAtPoint(1); got != nil {
+	if got := WithCrashAtPoint(plan, 1); got != nil {
 		t.Errorf("an entry without a pause changed: %v", got)
 	}
 }
@@ -91,7 +91,7 @@ func TestSimplerFaults(t *testing.T) {
 		}},
 	} {
 		var got []string
-		for _, s := range (Entry{Fault: test.fault}).Simpler() {
+		for _, s := range Simpler(Entry{Fault: test.fault}) {
 			got = append(got, s.Fault.String())
 		}
 		if diff := cmp.Diff(test.want, got); diff != "" {
@@ -105,7 +105,7 @@ func TestAmongMakesValidPlans(t *testing.T) {
 	for seed := range choice.Seed(50) {
 		plan := chaos.Draw(seed, Shape{Nodes: 7, Span: 5 * time.Second, Kinds: []string{"A"}, Points: []string{"P"}, Alternatives: []string{"Q"}})
 		for nodes := range 7 {
-			left := plan.ForNodes(nodes + 1)
+			left := ForNodes(plan, nodes+1)
 			if err := left.Check(Shape{Nodes: nodes + 1}); err != nil || len(left) == 0 {
 				t.Fatalf("seed %d, %d nodes: %d entries, %v", seed, nodes+1, len(left), err)
 			}
@@ -132,7 +132,7 @@ func TestAmongRemovesOtherNodes(t *testing.T) {
 		{Fault: Loss{Rate: choice.Percent}},
 		{Fault: Partition{Groups: [][]sim.NodeID{{2}, {1, 3}}}},
 	}
-	if diff := cmp.Diff(want, plan.ForNodes(3)); diff != "" {
+	if diff := cmp.Diff(want, ForNodes(plan, 3)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	if err := plan.Check(Shape{Nodes: 5}); err != nil || len(plan[0].Fault.(Crash).Nodes) != 2 {

@@ -7,7 +7,7 @@ import (
 
 // Waits returns for how long the fault phase may go on after the span until the fault of the entry has struck: see [Place].
 // It is 0 for a fault that does not wait.
-func (e Entry) Waits() time.Duration {
+func Waits(e Entry) time.Duration {
 	_, waits := withoutWait(e.Fault)
 	return time.Duration(waits)
 }

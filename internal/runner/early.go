@@ -3,6 +3,7 @@ package runner
 import (
 	"time"
 
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim/history"
 )
 
@@ -34,7 +35,7 @@ func (r *run) runFaults() bool {
 	if !r.overtime.planned() {
 		return r.world.RunUntil(r.setup.Span)
 	}
-	if r.overtime.entry.Waits() > 0 {
+	if faults.Waits(r.overtime.entry) > 0 {
 		return r.world.RunUntil(r.setup.Span) && r.awaitStrikes()
 	}
 	r.measureIdleCost()

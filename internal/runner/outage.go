@@ -87,7 +87,7 @@ func newOvertime(plan faults.Plan, span time.Duration) (o overtime) {
 		return o
 	}
 	for _, e := range plan {
-		if e.Waits() > o.entry.Waits() {
+		if faults.Waits(e) > faults.Waits(o.entry) {
 			o.entry = e
 		}
 	}
@@ -142,7 +142,7 @@ func (r *run) runOvertime() bool {
 // the budget allow. It reports whether there was no violation.
 func (r *run) awaitStrikes() bool {
 	w, began := r.world, r.setup.Span
-	end := min(began+r.overtime.entry.Waits(), sim.MaxTime)
+	end := min(began+faults.Waits(r.overtime.entry), sim.MaxTime)
 	limit := r.cost() + waitEvents
 	for r.hasWaitingFault() && w.Now() < end && r.cost() < limit && !r.over() {
 		r.stepOvertime(began, end, limit)
@@ -152,7 +152,7 @@ func (r *run) awaitStrikes() bool {
 
 // hasWaitingFault reports whether a fault that may strike after the span has not done so yet.
 func (r *run) hasWaitingFault() bool {
-	return slices.ContainsFunc(r.injector.NotInjected(), func(e faults.Entry) bool { return e.Waits() > 0 })
+	return slices.ContainsFunc(r.injector.NotInjected(), func(e faults.Entry) bool { return faults.Waits(e) > 0 })
 }
 
 // stepOvertime runs the world for a part of the time until an end, unless its cost reaches a limit first.
@@ -191,7 +191,7 @@ func (r *run) backoff() time.Duration {
 	// If a fault has only waited, nothing was unavailable for long. The default bound still grows, since it says nothing
 	// about a job that tries again in its next period.
 	boundIsStated := r.ownBound != 0 || r.setup.Bound != defaultBound
-	if r.overtime.entry.Waits() > 0 && boundIsStated {
+	if faults.Waits(r.overtime.entry) > 0 && boundIsStated {
 		return 0
 	}
 	// The factor shrinks with a bound below the default. The shrinker tries such bounds to make failing runs cheap.

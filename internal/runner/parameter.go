@@ -28,8 +28,8 @@ type Range[T any] struct {
 	Max T `json:"max"`
 }
 
-// Range describes the values that the parameter can have.
-func (p Parameter) Range() string {
+// RangeOf describes the values that the parameter can have.
+func RangeOf(p Parameter) string {
 	switch {
 	case p.Int != nil:
 		return fmt.Sprintf("%d to %d", p.Int.Min, p.Int.Max)

@@ -73,7 +73,7 @@ func (r *run) plan(config *Config) (plan faults.Plan, kinds []string, err error)
 			plan.Sort()
 			plan = r.allowance().Limit(plan)
 		}
-		return plan.WithAllNodes(shape.Nodes), nil, plan.Check(shape)
+		return faults.WithAllNodes(plan, shape.Nodes), nil, plan.Check(shape)
 	}
 	profile, ok := faults.FindProfile(r.setup.Faults)
 	switch {

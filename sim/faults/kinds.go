@@ -19,7 +19,6 @@ type (
 	Reorder    = faults.Reorder    // Rate, Kinds
 	Delay      = faults.Delay      // Rate, By, Kinds
 	Clog       = faults.Clog       // From, To
-	Hold       = faults.Hold       // From, To, Late
 	Reset      = faults.Reset      // Node, When, Times, Clients
 	NewAddress = faults.NewAddress // Node, Unreachable
 	NXDomain   = faults.NXDomain   // Node
@@ -45,7 +44,6 @@ type (
 	Slow        = faults.Slow        // Node, PerEvent
 	Stop        = faults.Stop        // Node, Grace
 	SlowStart   = faults.SlowStart   // Node, Rate, By
-	Outage      = faults.Outage      // Node, Then, Events
 	Upgrade     = faults.Upgrade     // Nodes, Version, Every, Grace, Down
 	Rollback    = faults.Rollback    // Nodes, Version, Every, Grace, Down
 	Buggify     = faults.Buggify     // Name, Rate

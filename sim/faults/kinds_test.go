@@ -16,7 +16,7 @@ func TestEachKindHasItsNameAndFields(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ofTheSearch := []string{"react", "cue", "steady", "longvalues"} // nobody writes these into a plan
+	ofTheSearch := []string{"react", "hold", "outage", "cue", "steady", "longvalues"} // nobody writes these into a plan
 	for _, kind := range faults.Kinds() {
 		if slices.Contains(ofTheSearch, kind.ID) {
 			continue

@@ -137,7 +137,7 @@ func watching(seed uint64) runner.Config {
 	return runner.Config{Seed: seed, Mixed: true, Overrides: []choice.Override{{Key: key, Value: 1}}}
 }
 
-func isWaiting(e faults.Entry) bool { return e.Waits() > 0 }
+func isWaiting(e faults.Entry) bool { return faults.Waits(e) > 0 }
 
 func searchService(t *testing.T, s *runner.Scenario, seeds uint64) *explore.Report {
 	t.Helper()

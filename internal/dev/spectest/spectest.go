@@ -65,7 +65,7 @@ func Draw(t *rapid.T) runspec.RunSpec {
 		shape := faults.Shape{Nodes: 3, Span: time.Second, MaxDown: 1, MaxDrift: faults.DefaultMaxDrift}
 		s.Plan = faults.DrawAny(choice.NewStream(choice.Seed(s.Seed), "test", "plan"), shape)
 		if s.Plan.Sort(); !s.LimitPlan {
-			s.Plan = append(faults.Plan{}, s.Plan.Limit(shape)...)
+			s.Plan = append(faults.Plan{}, faults.Limit(s.Plan, shape)...)
 		}
 	}
 	return s

@@ -87,13 +87,7 @@ var toolchain struct {
 
 	emptyPools func()
 
-	newImage  func(size uintptr, mask []byte, t *unsafe.Pointer) unsafe.Pointer
-	exchange  func(save, load unsafe.Pointer, pieces []piece)
-	object    func(p uintptr) (base, size uintptr)
-	pointers  func(base, size uintptr, found []uintptr) []uintptr
-	internals func() []uintptr
-	data      func() (from, to uintptr)
-	counters  func() (from, to uintptr)
+	memoryFunctions
 
 	isolation isolation
 
@@ -101,6 +95,17 @@ var toolchain struct {
 	encrypted func(tag, plaintext []byte)
 
 	blocked func(machine unsafe.Pointer) []Blocked
+}
+
+// memoryFunctions are those of the runtime with which the variables of programs are exchanged.
+type memoryFunctions struct {
+	newImage  func(size uintptr, mask []byte, t *unsafe.Pointer) unsafe.Pointer
+	exchange  func(save, load unsafe.Pointer, pieces []piece)
+	object    func(p uintptr) (base, size uintptr)
+	pointers  func(base, size uintptr, found []uintptr) []uintptr
+	internals func() []uintptr
+	data      func() (from, to uintptr)
+	counters  func() (from, to uintptr)
 }
 
 // answerRuntime sets the functions of toolchain that the runtime calls.

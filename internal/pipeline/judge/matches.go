@@ -32,7 +32,7 @@ func matchesOf(r *runner.Result) (m Matches) {
 	}
 	matched := setOf(m.Entries)
 	// The run has a plan in which partitions name all nodes, and a hunt knows the one that it gave.
-	for i, entry := range runspec.Texts(r.Config.Plan.WithAllNodes(r.Servers)) {
+	for i, entry := range runspec.Texts(faults.WithAllNodes(r.Config.Plan, r.Servers)) {
 		if matched[entry] {
 			m.Entries = append(m.Entries, r.Config.Plan[i].String())
 		}

@@ -159,7 +159,7 @@ func (sh *shrinker) lowerParameters([]choice.Override) (smaller bool) {
 func (sh *shrinker) withSize(id string, n int) runner.Config {
 	config := runspec.WithParameter(sh.best, id, strconv.Itoa(n))
 	if id == "nodes" {
-		config.Plan = config.Plan.ForNodes(n + sh.Scenario.ExtraServers)
+		config.Plan = faults.ForNodes(config.Plan, n+sh.Scenario.ExtraServers)
 	}
 	return config
 }
@@ -168,13 +168,13 @@ func (sh *shrinker) withSize(id string, n int) runner.Config {
 func (sh *shrinker) simplifyFaults([]choice.Override) (smaller bool) {
 	for i := 0; i < len(sh.best.Plan) && sh.running(); {
 		var candidates []runner.Config
-		for _, simpler := range sh.best.Plan[i].Simpler() {
+		for _, simpler := range faults.Simpler(sh.best.Plan[i]) {
 			config := sh.best
 			config.Plan = slices.Clone(config.Plan)
 			config.Plan[i] = simpler
 			candidates = append(candidates, config)
 		}
-		if merged := sh.best.Plan.WithCrashAtPoint(i); merged != nil {
+		if merged := faults.WithCrashAtPoint(sh.best.Plan, i); merged != nil {
 			config := sh.best
 			config.Plan = merged
 			candidates = append(candidates, config)

@@ -200,7 +200,7 @@ func drawFaults(plan faults.Plan, limit int, draw *choice.Stream) faults.Plan {
 		drawn = slices.Delete(drawn, i, i+1)
 	}
 	for i, e := range drawn {
-		if simpler := e.Simpler(); len(simpler) > 0 && draw.N(2) == 0 {
+		if simpler := faults.Simpler(e); len(simpler) > 0 && draw.N(2) == 0 {
 			drawn[i] = simpler[draw.N(uint64(len(simpler)))]
 		}
 	}

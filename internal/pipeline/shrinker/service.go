@@ -80,7 +80,7 @@ func (sh *shrinker) shortenOutages() {
 			continue
 		}
 		// The first of its simpler forms is the plain fault, which ends with the span.
-		variants := e.Simpler()[:1]
+		variants := faults.Simpler(e)[:1]
 		for _, length := range []time.Duration{15 * time.Second, time.Minute} {
 			if length < e.For {
 				variants = append(variants, faults.Entry{At: e.At, For: length, Fault: e.Fault})

@@ -14,7 +14,7 @@ import (
 func (r *run) stress() (sentences []string) {
 	result := r.result
 	for _, e := range r.result.Plan {
-		if e.Waits() > 0 {
+		if faults.Waits(e) > 0 {
 			sentences = append(sentences, "A fault waits for work in the background, if need be beyond the span.")
 		}
 		switch f := e.Fault.(type) {
