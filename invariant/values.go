@@ -97,7 +97,7 @@ func GrowsWhileUp[S any, K comparable, V cmp.Ordered](g *Group[S], name string, 
 			return
 		}
 		server, current = id, lives[id]
-		number := g.world.Life(int(id))
+		number := g.world.Actor(id).Life()
 		if current == nil || current.number != number {
 			current = &life{number, make(map[K]V)}
 			lives[id] = current

@@ -77,8 +77,8 @@ func Server(server sim.NodeID, timeout time.Duration) func(p *sim.Process) Store
 
 // A Client is one client of a [Workload].
 //
-// It embeds its *[sim.Process] as the field Process, and so has the methods of that. Its
-// field Number counts the clients from 1.
+// It embeds its *[sim.Process] as the field Process, and so has methods such as
+// [sim.Process.Call] and [sim.Process.Invoke]. Its field Number counts the clients from 1.
 type Client runner.Client
 
 // Each calls send for each of the client's operations, at times that are spread

@@ -50,6 +50,9 @@ const MaxTime = engine.MaxTime
 // A World is one simulation: a cluster with its clients, network, clocks and
 // disks, in virtual time. It is not safe for concurrent use. To use several
 // cores, run one World on each.
+//
+// Most tests add servers with [World.AddNode] or [World.Program], add clients with
+// [World.Go], and assert with [World.Always]. The comment of the package shows how.
 type World engine.World
 
 func (w *World) engine() *engine.World { return (*engine.World)(w) }

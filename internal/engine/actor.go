@@ -38,7 +38,7 @@ type Actor struct {
 	Clock       clock.Clock
 	disk        *simdisk.Disk             // nil until it is used
 	watchedDisk watchedDisk               // so that Disk need not allocate one
-	outcome     uint64                    // see [World.RedrawCrashes]
+	outcome     uint64                    // selects another set of choices for what crashes leave on the disk
 	streams     map[string]*choice.Stream // of Rand, by purpose
 	order       *choice.Stream            // of interleave; nil until first used
 	role        string                    // its current role, in a recorded run
@@ -55,9 +55,9 @@ type handler struct {
 // lifecycle is what the starts and ends of an actor change.
 type lifecycle struct {
 	Up          bool          // its code is running, though it may be paused
-	Cached      bool          // it was killed and is no machine, so only its page cache is left
+	Cached      bool          // its process was killed, and its unsynced writes are still in the page cache
 	Stopping    Stopping      // whether its guest has been asked to end
-	incarnation uint32        // counts crashes
+	incarnation uint32        // counts crashes; a timer dies with the incarnation that has made it
 	Exits       uint32        // counts the ends of processes whose kernel has stayed up
 	bootLife    uint32        // the value of Life for which a start was last scheduled
 	Booted      time.Duration // when its latest start began
@@ -110,7 +110,7 @@ func (a *Actor) World() *World { return a.world }
 // IsProcess reports whether the actor's code is a process, even if that is down.
 func (a *Actor) IsProcess() bool { return a.body != nil }
 
-// noSuchNode is the panic for a wrong ID. It makes its text later, so that [World.actor] can be inlined.
+// noSuchNode is the panic for a wrong ID. It makes its text later, so that [World.Actor] can be inlined.
 type noSuchNode struct {
 	id    NodeID
 	nodes int
@@ -124,7 +124,7 @@ func (e noSuchNode) Error() string {
 // between handlers, it returns the time at which the next one can start.
 func (a *Actor) LocalNow() time.Duration { return max(a.world.now, a.BusyUntil) + a.spent }
 
-// Life returns a number that grows each time the actor goes down, or a start of it is canceled.
+// Life identifies one start of the actor. It grows each time the actor goes down, or a start of it is canceled.
 func (a *Actor) Life() uint32 { return a.incarnation + a.Exits }
 
 // Powered reports whether the actor is up, or at least the kernel of its machine.
@@ -141,7 +141,7 @@ func (a *Actor) hold(e entry) {
 	a.wakeLater()
 }
 
-// wakeLater queues a wakeEvent for the time at which the actor can handle its
+// wakeLater queues a wakeEntry for the time at which the actor can handle its
 // inbox, if there is something in it.
 func (a *Actor) wakeLater() {
 	if a.Paused || a.waking || a.inbox.len() == 0 {
@@ -285,9 +285,6 @@ func (a *Actor) Log(format string, args ...any) {
 		w.Tell(Event{Kind: Logged, Actor: a, ID: note, Name: format, Value: args})
 	}
 }
-
-// Life returns the incarnation of a node: a number that changes whenever it goes down.
-func (w *World) Life(node int) uint32 { return w.Actor(NodeID(node)).Life() }
 
 // Clock returns the wall clock and the monotonic clock of a node.
 func (w *World) Clock(node int) (time.Time, time.Duration) {

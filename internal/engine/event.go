@@ -4,6 +4,8 @@ import "time"
 
 // An Event is what an [Observer] or an [Interceptor] is told. Its kind says which fields are set. The engine reuses the
 // memory of packets and operations, so those are valid only during the call.
+//
+// An event happens at [Actor.LocalNow] of its actor. That is later than [World.Now] within a handler that has taken time.
 type Event struct {
 	Kind      EventKind
 	Actor     *Actor // to which it happens
@@ -36,10 +38,10 @@ const (
 	HandlerEnds    // Value is true if it has come to its end
 
 	// A message.
-	Sent      // Packet, ID. Value is the message before any damage. Who takes it owns all its deliveries: see [Packet]
+	Sent      // Packet, ID. Value is the message before any damage. If it is taken, no delivery is queued: see [Packet]
 	Departed  // Packet. Its deliveries are queued
-	Arriving  // Packet. It is due, and its receiver has power. Who takes it owns this delivery
-	Delivered // Packet, ID. Its handler comes next
+	Arriving  // Packet. It is due, and its receiver has power. If it is taken, the interceptor must drop or deliver it
+	Delivered // Packet, ID. It has left the inbox, if it had to wait there, and its handler comes next
 
 	// A timer.
 	TimerSet    // Timer, which has its earlier setting. Time is the new length

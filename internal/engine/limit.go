@@ -71,7 +71,7 @@ func (t tallies) most() string {
 	return strings.Join(parts, ", ")
 }
 
-// Enter is called by each method of the Env. It interrupts handlers that exceed
+// Enter counts a call of the actor's code into the simulation. It interrupts handlers that exceed
 // callLimit, and those that go on after they were interrupted.
 func (a *Actor) Enter() {
 	if a.calls++; a.calls > callLimit {

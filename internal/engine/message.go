@@ -13,7 +13,7 @@ type Packet struct {
 	Message  Message // as it arrives
 	From, To NodeID
 	Kind     *Kind
-	Spoiled  bool   // it is damaged, which its receiver will detect
+	Spoiled  bool   // the network has corrupted it in a way that a checksum shows, so it will be dropped
 	Sent     uint64 // the trace event of the send, 0 if there is no trace
 
 	// Ref is its number, by which plug-ins can keep what they know of it.

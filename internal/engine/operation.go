@@ -109,7 +109,7 @@ func (a *Actor) Announce(server *Actor, operation Operation) *Operation {
 	return new(*p) // the operation may block while others are announced
 }
 
-// Passed ends an operation.
+// Passed calls the functions of [Operation.Done] when an operation has ended. P may be nil.
 func (a *Actor) Passed(p *Operation) {
 	if p != nil {
 		a.finish(p)

@@ -172,7 +172,7 @@ func (r *Replicas) serverNames() (names []string) {
 	return names
 }
 
-func (r *Replicas) life(id sim.NodeID) uint32 { return r.world.Life(int(id)) }
+func (r *Replicas) life(id sim.NodeID) uint32 { return r.world.Actor(id).Life() }
 
 // current reports whether a replica has reported since it last started.
 func (r *Replicas) current(s *replica) bool { return s.reported && s.life == r.life(s.id) }

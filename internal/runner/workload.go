@@ -251,7 +251,7 @@ func (c *Client) useStore() {
 	}
 	draw, sent := c.Rand("operation"), false
 	// A client that has crashed begins again, and must not write the same values as before.
-	earlier := int(c.workload.world.Life(int(c.ID()))) * c.workload.share(c.Number)
+	earlier := int(c.workload.world.Actor(c.ID()).Life()) * c.workload.share(c.Number)
 	c.each(func(i int) {
 		if in, ok := s.draw(draw, earlier+i); ok && c.admitted(i+1) {
 			s.do(s.cued(in, i+1))

@@ -67,7 +67,7 @@ func (c Configuration) quorum(majority func(n int) int, servers *tally.Set) bool
 // function reached returns the number of one server: its matchIndex, or a round.
 func (c Configuration) reachedByQuorum(majority func(n int) int, reached func(sim.NodeID) uint64) uint64 {
 	of := func(voters []sim.NodeID) uint64 {
-		var all []uint64
+		all := make([]uint64, 0, 9) // which stays on the stack
 		for _, id := range voters {
 			all = append(all, reached(id))
 		}

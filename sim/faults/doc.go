@@ -11,8 +11,8 @@
 // at random by a profile such as network, crash or swarm. [Inject] schedules
 // a plan on a world.
 //
-// Each kind of fault is a type, such as [Crash]. docs/reference/faults.md explains
-// the kinds and their fields.
+// Each kind of fault is a type, such as [Crash]. docs/reference/faults.md lists
+// the names by which plan files and a Setup know them.
 //
 // Some faults affect single messages or writes: a lost message, a torn sector.
 // Each of these is a choice of its own, made when the message is sent or the

@@ -11,11 +11,6 @@ import (
 // Its method Check says whether it fits a [Shape], and WriteJSON writes it.
 type Plan = faults.Plan
 
-// An Entry is one fault of a plan.
-//
-// Its fields are At and For, which are of the type [Duration], and Fault.
-type Entry = faults.Entry
-
 // A Fault is what happens: one of the types of this package, such as [Crash]
 // or [Partition].
 //
@@ -24,18 +19,6 @@ type Fault = faults.Fault
 
 // A Duration is a [time.Duration] that is written as text in JSON: "1.5s".
 type Duration = faults.Duration
-
-// A Shape describes the cluster and the run that a plan is made for.
-//
-// Nodes is the number of servers, and Span the length of the fault phase. The fields Without, With,
-// Core, MaxDown, MaxDrift, MaxOffset, MaxDelay, Reliable, Kinds, Points and Alternatives are those of
-// scenarios.Setup.
-type Shape = faults.Shape
-
-// A Kind describes one type of fault, such as [Crash].
-//
-// Its field ID is the name by which plans and tests know it.
-type Kind = faults.Kind
 
 // Kinds returns all kinds of fault.
 func Kinds() []Kind { return faults.Kinds() }

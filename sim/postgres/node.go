@@ -115,7 +115,7 @@ func (n *node) serve() {
 	for n.listener != nil && n.listener.Ready() {
 		conn := n.listener.Accept()
 		peer := n.peers[conn.Remote().Addr()]
-		s := &session{conn: conn, remote: conn.Remote(), peer: peer, life: n.world.Life(int(peer))}
+		s := &session{conn: conn, remote: conn.Remote(), peer: peer, life: n.world.Actor(peer).Life()}
 		s.standby = n.reachesStandby(conn)
 		s.keepAlive(pgserver.TCP{})
 		n.sessions = append(n.sessions, s)

@@ -243,7 +243,7 @@ func (n *node) Status() string {
 
 // abandoned explains a transaction whose client has gone without a word.
 func (n *node) abandoned(s *session) string {
-	if n.world.Life(int(s.peer)) == s.life || s.due() != never {
+	if n.world.Actor(s.peer).Life() == s.life || s.due() != never {
 		return ""
 	}
 	return " of a client that has crashed (only idle_in_transaction_session_timeout or tcp_keepalives_idle would end it)"

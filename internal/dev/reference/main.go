@@ -96,7 +96,14 @@ func generate() (map[string]*page, error) {
 			return nil, fmt.Errorf("%s: %s: %w", path, part.name, err)
 		}
 	}
-	return pages, nil
+
+	old, err := os.ReadFile(faultTypesFile)
+	if err != nil {
+		return nil, err
+	}
+	current, err := s.faultTypes()
+	pages[faultTypesFile] = &page{old: strings.ReplaceAll(string(old), "\r\n", "\n"), current: current}
+	return pages, err
 }
 
 // update replaces what stands between the comments of a part.
