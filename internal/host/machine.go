@@ -60,9 +60,10 @@ func (w *Host) addMachine() {
 	}
 	allVariables := w.surroundings.AllVariables || w.Trace() != nil // somebody will read a recorded run
 	machine.Begin(&w.watch().Claim, allVariables, func() []unsafe.Pointer {
-		objects := []unsafe.Pointer{unsafe.Pointer(w.World)}
+		objects := []unsafe.Pointer{unsafe.Pointer(w), unsafe.Pointer(w.World)}
 		for _, a := range w.actors() {
-			if objects = append(objects, unsafe.Pointer(a.Actor)); a.Process != nil {
+			objects = append(objects, unsafe.Pointer(a), unsafe.Pointer(a.Actor))
+			if a.Process != nil {
 				objects = append(objects, unsafe.Pointer(a.Process))
 			}
 		}
