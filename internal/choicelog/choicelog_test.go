@@ -13,7 +13,7 @@ import (
 
 func TestAnOverrideChangesNoOtherAnswer(t *testing.T) {
 	base := choice.Seed(9)
-	over := WithOverrides(base, []choice.Override{{choice.Key{"network loss", "1->2", 3}, 1}, {choice.Key{"network loss", "1->2", 4}, 99}})
+	over := WithOverrides(base, []choice.Override{override("network loss", "1->2", 3, 1), override("network loss", "1->2", 4, 99)})
 	topic := choice.NewTopic("network loss", "1->2")
 	for i := range uint64(10) {
 		want := base.Choose(&topic, i, 2)
@@ -27,7 +27,7 @@ func TestAnOverrideChangesNoOtherAnswer(t *testing.T) {
 }
 
 func TestUnusedReturnsUnusedOverrides(t *testing.T) {
-	used, unused := choice.Override{choice.Key{"a", "b", 1}, 1}, choice.Override{choice.Key{"a", "b", 2}, 1}
+	used, unused := override("a", "b", 1, 1), override("a", "b", 2, 1)
 	over := WithOverrides(choice.Zero{}, []choice.Override{used, unused})
 	topic := choice.NewTopic("a", "b")
 	for index := range uint64(2) {
@@ -66,7 +66,7 @@ func TestOverridesAreSortedByKey(t *testing.T) {
 	for _, domain := range []string{"a", "b"} {
 		for _, subject := range []string{"a", "b"} {
 			for _, index := range []uint64{0, 1, 1 << 32, 1<<63 - 1, 1 << 63, 1<<64 - 1} {
-				want = append(want, choice.Override{choice.Key{domain, subject, index}, 1})
+				want = append(want, override(domain, subject, index, 1))
 			}
 		}
 	}
@@ -118,4 +118,8 @@ func ExampleWithOverrides() {
 	// message 1 lost: false
 	// message 2 lost: true
 	// message 3 lost: false
+}
+
+func override(domain, subject string, index, value uint64) choice.Override {
+	return choice.Override{Key: choice.Key{Domain: domain, Subject: subject, Index: index}, Value: value}
 }

@@ -26,7 +26,7 @@ import (
 // connection, get a "request" that a client writes to one, and send a "datagram". An "answer" is a send to a client.
 //
 // With Waits, a run of package scenarios lets the fault strike after the span, when slow background work comes due. The
-// fault phase then goes on until it has struck, for at most that time and 20,000 events. An [Outage] in the same plan
+// fault phase then goes on until it has struck, for at most that time and 20,000 events. An outage in the same plan
 // decides the end of the phase by itself.
 type Place struct {
 	Node      sim.NodeID `json:"node" doc:"the server"`

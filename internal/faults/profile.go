@@ -35,7 +35,7 @@ type Shape struct {
 	Core int
 	// Groups, unless it is nil, has the nodes that form quorums together when the run begins. Core then counts in each.
 	Groups [][]sim.NodeID
-	// Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
+	// Versions has the number of commands of each node, beginning with node 1. Only nodes with a version are stopped, and
 	// only those with several are upgraded.
 	Versions []int
 	// Databases are the nodes that package postgres has added. Only they get the faults of databases.
@@ -61,7 +61,7 @@ type Shape struct {
 	// Limits for faults that overlap, for systems that promise nothing beyond them. The
 	// default of MaxDown, MaxOffset and MaxDelay is no limit.
 	MaxDown   int           // servers that may be down, paused or partitioned from the others
-	MaxDrift  int           // drift of clocks, fast or slow, in parts per million; default [DefaultMaxDrift]
+	MaxDrift  int           // drift of clocks, fast or slow, in parts per million; default 100,000
 	MaxOffset time.Duration // error of wall clocks
 	MaxDelay  time.Duration // of one delay, stall of a connection or pause of a client
 }

@@ -28,11 +28,12 @@ func (w *jepsenWorkload) readsAreOfABank(keyed bool) {
 				} else if digits := strings.Trim(s.Value, `"`); isPlainInteger([]byte(digits)) {
 					s.Value = digits
 				}
-				accounts = append(accounts, history.Account{s.Key, s.Value})
+				accounts = append(accounts, history.Account{Name: s.Key, Balance: s.Value})
 			}
 			op.Input = history.Input{F: history.Read, Key: in.Key}
 		case !keyed && hasTwoScalars(op):
-			accounts, op.Input = []history.Account{{"0", in.Key}, {"1", out.Value}}, history.Input{F: history.Read}
+			accounts = []history.Account{{Name: "0", Balance: in.Key}, {Name: "1", Balance: out.Value}}
+			op.Input = history.Input{F: history.Read}
 		default:
 			continue
 		}

@@ -343,7 +343,7 @@ func (w *jepsenWorkload) accounts(v *value) history.Output {
 			name = w.textOf(v.items[i].unquoted())
 			i++
 		}
-		accounts = append(accounts, history.Account{name, w.textOf(v.items[i].unquoted())})
+		accounts = append(accounts, history.Account{Name: name, Balance: w.textOf(v.items[i].unquoted())})
 	}
 	return sortedAccounts(accounts)
 }

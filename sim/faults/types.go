@@ -22,7 +22,7 @@ type Entry = faults.Entry
 //     then have no fault that damages synced data.
 //   - Core int: Core is how many nodes the cluster needs to make progress. 0 stands for a majority.
 //   - Groups [][]sim.NodeID: Groups, unless it is nil, has the nodes that form quorums together when the run begins. Core then counts in each.
-//   - Versions []int: Versions has [sim.World.Versions] of each node, beginning with node 1. Only nodes with a version are stopped, and
+//   - Versions []int: Versions has the number of commands of each node, beginning with node 1. Only nodes with a version are stopped, and
 //     only those with several are upgraded.
 //   - Databases []sim.NodeID: Databases are the nodes that package postgres has added. Only they get the faults of databases.
 //   - Reliable []sim.NodeID: Reliable are nodes that get only pauses and faults of the network.
@@ -38,7 +38,7 @@ type Entry = faults.Entry
 //   - MaxDown int: Limits for faults that overlap, for systems that promise nothing beyond them. The
 //     default of MaxDown, MaxOffset and MaxDelay is no limit.
 //     servers that may be down, paused or partitioned from the others
-//   - MaxDrift int: drift of clocks, fast or slow, in parts per million; default [DefaultMaxDrift]
+//   - MaxDrift int: drift of clocks, fast or slow, in parts per million; default 100,000
 //   - MaxOffset time.Duration: error of wall clocks
 //   - MaxDelay time.Duration: of one delay, stall of a connection or pause of a client
 type Shape = faults.Shape
@@ -269,7 +269,7 @@ type Point = faults.Point
 // connection, get a "request" that a client writes to one, and send a "datagram". An "answer" is a send to a client.
 //
 // With Waits, a run of package scenarios lets the fault strike after the span, when slow background work comes due. The
-// fault phase then goes on until it has struck, for at most that time and 20,000 events. An [Outage] in the same plan
+// fault phase then goes on until it has struck, for at most that time and 20,000 events. An outage in the same plan
 // decides the end of the phase by itself.
 //
 //   - Node sim.NodeID: the server
