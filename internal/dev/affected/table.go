@@ -72,7 +72,7 @@ func stepsOf(t *tree) []step {
 			"simtest", "internal/dev/gotests",
 		}},
 		{name: "compatibility", files: []string{
-			".ci/compatibility", frozen, "internal/dev/compatibility", "internal/dev/tools",
+			".ci/compatibility", frozen, "internal/dev/compatibility", "internal/dev/signatures",
 			"internal/pipeline/store", "internal/pipeline/replayer", "internal/search/schedules", "internal/teach/course",
 			"internal/teach/maelstrom",
 		}},
