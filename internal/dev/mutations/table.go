@@ -205,7 +205,7 @@ var table = []mutation{
 	},
 	{
 		"used-process-confirms", executor + "/executor.go",
-		" && !host.Of(tried.World).Children().Reused()", "",
+		"!host.Of(tried.World).Children().Reused()", "!(false && host.Of(tried.World).Children().Reused())",
 		[]tests{{machines, "IsNotConfirmed"}},
 	},
 	{
