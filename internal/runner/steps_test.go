@@ -310,3 +310,39 @@ func TestListPausesNoClientIfDelaysAreLimited(t *testing.T) {
 		}
 	}
 }
+
+// An alarmed node calls a function once, some time after its start, and notes when it receives a message.
+type alarmed struct {
+	env      sim.Env
+	after    time.Duration
+	ring     func(sim.Env)
+	received *[]time.Duration
+}
+
+func (n *alarmed) Start(env sim.Env) {
+	n.env = env
+	env.After(n.after, func() { n.ring(env) })
+}
+
+func (n *alarmed) Receive(sim.NodeID, sim.Message) {
+	*n.received = append(*n.received, n.env.Elapsed())
+}
+
+// The list knows no message that the first node sends. A guess delivers it after the list's step, if it can be so late.
+func TestNoGuessHasAMessageArriveAfterMaxDelay(t *testing.T) {
+	for step, arrives := range map[time.Duration]bool{105 * time.Millisecond: true, 500 * time.Millisecond: false} {
+		var received []time.Duration
+		s := runner.New("alarms", func(w *sim.World) runner.Setup {
+			received = nil
+			send := func(env sim.Env) { env.Send(2, "news") }
+			w.AddNode("a", func() sim.Node { return &alarmed{after: 100 * time.Millisecond, ring: send} })
+			w.AddNode("b", func() sim.Node { return &alarmed{after: step, ring: func(sim.Env) {}, received: &received} })
+			return runner.Setup{MaxDelay: 10 * time.Millisecond, Without: []string{"pause"}}
+		})
+		list := &steplist.List{Steps: []steplist.Step{{ID: 1, Do: steplist.Timer, Node: 2}}, Guess: &steplist.Guess{Percent: 100}}
+		mustRun(t, s, runner.Config{Mixed: true, Plan: faults.Plan{}, Steps: list})
+		if (len(received) > 0) != arrives {
+			t.Errorf("with a step at %v, the message of 100ms arrives at %v; want that it arrives: %t", step, received, arrives)
+		}
+	}
+}
