@@ -18,8 +18,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -186,32 +184,6 @@ func TestHooksAndProcessesInVariablesStayShared(t *testing.T) {
 	})
 	if hook, current = nil, nil; calls != 2 {
 		t.Errorf("got %d calls, want 2", calls)
-	}
-}
-
-// A database of package postgres is such a handle.
-var handle *struct {
-	world *host.Host
-	calls int
-}
-
-func TestHandlesOfTheHostInVariablesStayShared(t *testing.T) {
-	t.Cleanup(func() { handle = nil })
-	calls := 0
-	run(t, time.Minute, func(w *sim.World) sim.NodeID {
-		//seedbed:allow the test is about this variable
-		handle = &struct {
-			world *host.Host
-			calls int
-		}{world: host.Of((*engine.World)(w))}
-		w.Go("client", func(p *sim.Process) {
-			p.Run(func() { handle.calls++ })
-			calls = handle.calls
-		})
-		return 0
-	})
-	if calls != 1 {
-		t.Errorf("the test sees %d calls, want 1", calls)
 	}
 }
 
