@@ -33,7 +33,8 @@ func (w *jepsenWorkload) assignment(f history.Function, e *jepsenEvent) (history
 
 func (w *jepsenWorkload) logInput(in *history.Input, v *value) error {
 	sent, polls, err := w.sent(v)
-	switch in.Value = history.SendRecords(sent...).Value; {
+	in.Value = history.SendRecords(sent...).Value
+	switch {
 	case len(sent) == 0:
 		in.F = history.Poll
 	case polls:

@@ -99,7 +99,8 @@ func (d *logDecoder) line(text []byte, line int, ended bool) error {
 		d.noteLogLine(text, line)
 	}
 	if d.stray == nil && !isLogLine(text) {
-		if d.stray = atLine(line, fmt.Errorf("%s: %s", prose.Excerpt(string(text)), wantEvent)); !utf8.Valid(text) {
+		d.stray = atLine(line, fmt.Errorf("%s: %s", prose.Excerpt(string(text)), wantEvent))
+		if !utf8.Valid(text) {
 			d.stray = atLine(line, errEncoding)
 		}
 	}

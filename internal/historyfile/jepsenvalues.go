@@ -98,7 +98,8 @@ func (w *jepsenWorkload) call(f history.Function, e *jepsenEvent) (history.Input
 // input returns the input of a call, or the input that a return repeats.
 func (w *jepsenWorkload) input(f history.Function, e *jepsenEvent) (in history.Input, err error) {
 	v := e.value
-	if in.F = f; f == history.Assign || f == history.Subscribe {
+	in.F = f
+	if f == history.Assign || f == history.Subscribe {
 		return w.assignment(f, e)
 	}
 	if w.hunquoted(f, v) {

@@ -94,7 +94,8 @@ func (r *recorder) doubt(kind string, line int, format string, values ...any) {
 	}
 	reason := atLine(line, fmt.Errorf(format, values...)).Error()
 	r.doubted, r.Notes = append(r.doubted, kind), append(r.Notes, reason)
-	if r.Doubts.Holds = cmp.Or(r.Doubts.Holds, reason); kind != ignoredRead {
+	r.Doubts.Holds = cmp.Or(r.Doubts.Holds, reason)
+	if kind != ignoredRead {
 		r.Doubts.Violated = cmp.Or(r.Doubts.Violated, reason)
 	}
 }

@@ -50,11 +50,13 @@ func (n *pipe) receive(from engine.NodeID, m engine.Message) {
 func (n *pipe) output(text []byte) {
 	const longest = 64 << 20
 	for piece := range bytes.Lines(text) {
-		if n.begun = append(n.begun, piece...); piece[len(piece)-1] != '\n' && len(n.begun) <= longest {
+		n.begun = append(n.begun, piece...)
+		if piece[len(piece)-1] != '\n' && len(n.begun) <= longest {
 			continue
 		}
 		to, m := n.Output(n.begun)
-		if n.begun = n.begun[:0]; m != nil {
+		n.begun = n.begun[:0]
+		if m != nil {
 			n.program.actor.Send(engine.NodeID(to), m)
 		}
 	}
