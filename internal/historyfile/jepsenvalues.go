@@ -102,7 +102,7 @@ func (w *jepsenWorkload) input(f history.Function, e *jepsenEvent) (in history.I
 	if f == history.Assign || f == history.Subscribe {
 		return w.assignment(f, e)
 	}
-	if w.hunquoted(f, v) {
+	if w.valueHasKey(f, v) {
 		in.Key, v = w.textOf(&v.items[0]), &v.items[1]
 	}
 	switch {
@@ -132,8 +132,8 @@ func (w *jepsenWorkload) input(f history.Function, e *jepsenEvent) (in history.I
 	return in, err
 }
 
-// hunquoted reports whether the value of a call is [KEY VALUE].
-func (w *jepsenWorkload) hunquoted(f history.Function, v *value) bool {
+// valueHasKey reports whether the value of a call is [KEY VALUE].
+func (w *jepsenWorkload) valueHasKey(f history.Function, v *value) bool {
 	switch {
 	case !v.isPair():
 		return false
