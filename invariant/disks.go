@@ -22,6 +22,7 @@ type failure struct {
 // serverDisks has the second nodes that were last started for a server.
 type serverDisks struct {
 	impossible              bool // none can be started
+	release                 int  // the version of the server's code
 	crashed, flipped, blank second
 }
 
@@ -50,7 +51,11 @@ func (c *checker) disksOf(server sim.NodeID) *serverDisks {
 		}
 		c.servers[server] = &serverDisks{impossible: why != ""}
 	}
-	return c.servers[server]
+	disks, release := c.servers[server], c.world.NextVersion(server)
+	if disks.release != release { // its second nodes are those of another version
+		*disks = serverDisks{impossible: disks.impossible, release: release}
+	}
+	return disks
 }
 
 // isJudged reports whether a server must keep its word after a power failure. Nobody knows what a damaged disk has lost.

@@ -19,19 +19,21 @@ func Durable[M, S any](g *Group[S], name string, holds func(m M, sender, kept S)
 	var alone [1]sim.NodeID
 	atSends(g, r.rule, func(s send, m M, sender S) {
 		alone[0] = s.from
-		r.check(promise[M, S]{r, s, m, sender, alone[:], 1})
+		r.check(promise[M, S]{r, s, m, sender, quorum{alone[:], 1}})
 	})
 }
 
 // Majority declares what a message promises about the group, such as that an entry is committed. When one is sent, more than
 // half of the members must keep that promise, as the sender alone must for [Durable]. Kept is then the state of each member.
+// If the members change, set [Group.Quorums].
 func Majority[M, S any](g *Group[S], name string, holds func(m M, sender, kept S) bool) {
 	r := newPromiseRule(g, "Majority", name, holds)
 	r.ofGroup = true
 	atSends(g, r.rule, func(s send, m M, sender S) {
-		members := g.members(sender)
-		if len(members) > 0 {
-			r.check(promise[M, S]{r, s, m, sender, members, len(members)/2 + 1})
+		for _, q := range g.quorums(m, sender) {
+			if !g.hasFailed() {
+				r.check(promise[M, S]{r, s, m, sender, q})
+			}
 		}
 	})
 }
@@ -59,8 +61,7 @@ type promise[M, S any] struct {
 	send    send
 	message M
 	sender  S
-	members []sim.NodeID
-	needed  int // how many of them must keep it
+	quorum
 }
 
 // check checks a promise in memory, after a power failure, and with a flipped bit on one disk at a time.
@@ -247,8 +248,16 @@ func (p *promise[M, S]) shortfall(f failure, forgetful []sim.NodeID) string {
 			lacking = append(lacking, name(member)+" would restart without it if it lost power now")
 		}
 	}
-	return fmt.Sprintf("at most %d of the %d members keep what that promises: %s",
-		len(p.members)-len(lacking), len(p.members), strings.Join(lacking, "; "))
+	which := ""
+	if p.group.Quorums != nil {
+		var names []string
+		for _, member := range p.members {
+			names = append(names, name(member))
+		}
+		which = " (" + strings.Join(names, ", ") + ")"
+	}
+	return fmt.Sprintf("at most %d of the %d members%s keep what that promises: %s",
+		len(p.members)-len(lacking), len(p.members), which, strings.Join(lacking, "; "))
 }
 
 // panicText returns words about the first member for which the function panics, or "".

@@ -89,8 +89,8 @@ func (w *World) ClientProgram(name string, c Command) NodeID {
 	return w.host().ClientProgram(name, host.Command(c))
 }
 
-// SetVersion chooses which of a server's commands, counted from 0, its next start and all later ones run. The program
-// that is running is not affected. To upgrade a server, call SetVersion, [World.Stop] and [World.Restart].
+// SetVersion chooses which of a server's commands or versions, counted from 0, its next start and all later ones run. The
+// code that is running is not affected. To upgrade a server, call SetVersion, [World.Stop] and [World.Restart].
 func (w *World) SetVersion(id NodeID, version int) { w.host().SetVersion(id, version) }
 
 // Signal sends a signal, such as [os.Interrupt] or [syscall.SIGHUP], to the program of a machine. The program gets it
@@ -104,7 +104,8 @@ func (w *World) Signal(id NodeID, signal os.Signal) { w.host().Signal(id, signal
 // after grace, or when the faults of a run end. It does not wait for that. The program may exit with any code, and
 // is down until [World.Restart]. Its kernel stays up, so no data is lost.
 //
-// Stopping a node that is down cancels its restart. A node that is no machine crashes instead.
+// Stopping a node that is down cancels its restart. A node with versions is killed instead, and any other node that is
+// no machine crashes.
 func (w *World) Stop(id NodeID, grace time.Duration) { w.host().Stop(id, grace) }
 
 // AwaitPrograms checks that no program of a machine keeps exiting with an error. Call it at the end of a run, as

@@ -17,7 +17,8 @@ type Stop struct {
 }
 
 // Upgrade is a rolling upgrade: one node after the other is stopped gracefully, and started with another of the
-// commands of [sim.World.Program]. Nodes keep their version when the fault ends, so an early end leaves mixed versions.
+// versions of [sim.World.Program] or [sim.World.AddVersions]. Nodes keep their version when the fault ends, so an early
+// end leaves mixed versions.
 type Upgrade struct {
 	Nodes   []sim.NodeID `json:"nodes" doc:"the nodes, in the order of their turns"`
 	Version int          `json:"version" doc:"the version that they get; the first is 0" range:"1..1000"`
@@ -46,7 +47,7 @@ func (f Upgrade) describe(verb string) string {
 	for _, node := range f.Nodes {
 		order = append(order, node.String())
 	}
-	text := fmt.Sprintf("%s node %s to version %d", verb, strings.Join(order, ", then "), f.Version)
+	text := fmt.Sprintf("%s node %s to version %d", verb, strings.Join(order, ", then node "), f.Version)
 	if len(f.Nodes) > 1 {
 		text += fmt.Sprintf(", %v apart", f.Every)
 	}
@@ -120,9 +121,9 @@ func (e Entry) checkVersions(s Shape) error {
 		switch have := s.versions(node); {
 		case s.Versions == nil || f.Version < have:
 		case have == 0:
-			return fmt.Errorf("nodes: node %v has no versions: want nodes that were added with World.Program", node)
+			return fmt.Errorf("nodes: node %v has no versions: want nodes that were added with World.Program or World.AddVersions", node)
 		default:
-			return fmt.Errorf("version: node %v has no version %d: its last is %d; pass more commands to World.Program",
+			return fmt.Errorf("version: node %v has no version %d: its last is %d; pass more versions to World.Program or World.AddVersions",
 				node, f.Version, have-1)
 		}
 	}

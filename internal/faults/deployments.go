@@ -25,15 +25,17 @@ func (a *Allowance) avoidsKills() bool {
 // fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
 const fullGrace = Duration(30 * time.Second)
 
-// deployGenerators draw the faults that only programs have. In a plan, rollbacks come from [draw.deployment].
+var upgrades = generator{kind: "upgrade", programs: true, series: (*draw).deployment, make: func(d *draw) Fault {
+	if nodes := d.shape.having(1); len(nodes) > 0 {
+		return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
+	}
+	return nil
+}}
+
+// deployGenerators draw the faults that only servers with versions have. In a plan, rollbacks come from [draw.deployment].
 var deployGenerators = []generator{
 	stops,
-	{kind: "upgrade", programs: true, series: (*draw).deployment, make: func(d *draw) Fault {
-		if nodes := d.shape.having(1); len(nodes) > 0 {
-			return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
-		}
-		return nil
-	}},
+	upgrades,
 	{kind: "rollback", programs: true, make: func(d *draw) Fault {
 		if nodes := d.shape.having(1); len(nodes) > 0 {
 			return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))

@@ -109,10 +109,10 @@ var kinds = []Kind{
 		beyond("pause").takesDown(),
 	kind("machines", "outage", "a server is down, cut off or failing for minutes, beyond the end of the span",
 		"maintenance of a database, incident at a provider", Outage{}),
-	kind("machines", "upgrade", "rolling upgrade: programs are stopped in turn, and started in a later version",
+	kind("machines", "upgrade", "rolling upgrade: servers are stopped in turn, and started in a later version",
 		"deployment of a new release", Upgrade{}).
 		causes("stop").splitsInto("stop"),
-	kind("machines", "rollback", "programs are stopped in turn, and started in an earlier version",
+	kind("machines", "rollback", "servers are stopped in turn, and started in an earlier version",
 		"deployment that is undone", Rollback{}).
 		causes("upgrade", "stop").splitsInto("stop"),
 	kind("machines", "buggify", "code takes the rare paths or faults that it offers with Env.Buggify or buggify.Offer", "small batch, early timer", Buggify{}).

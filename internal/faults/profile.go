@@ -35,7 +35,7 @@ type Shape struct {
 	Core int
 	// Groups, unless it is nil, has the nodes that form quorums together when the run begins. Core then counts in each.
 	Groups [][]sim.NodeID
-	// Versions has the number of commands of each node, beginning with node 1. Only nodes with a version are stopped, and
+	// Versions has the number of versions of each node, beginning with node 1. Only nodes with a version are stopped, and
 	// only those with several are upgraded.
 	Versions []int
 	// Databases are the nodes that package postgres has added. Only they get the faults of databases.
@@ -124,7 +124,7 @@ func newProfiles() []Profile {
 		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
 		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
 		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
-		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs, as crash",
+		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs or versions, as crash",
 			generators: deployGenerators},
 		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up; " +
 			"slow disks; crashes, with unsynced writes lost or torn",

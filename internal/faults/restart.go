@@ -85,7 +85,7 @@ const restartsOneIn = 8
 // picksRestarts draws whether a run of the mix has the profile "restart". That is for services, whose clients wait for
 // acknowledgements.
 func picksRestarts(source choice.Source, a *Allowance) bool {
-	service := len(a.shape.having(0)) > 0 || a.shape.Machines && a.requests("place")
+	service := a.shape.Machines && (len(a.shape.having(0)) > 0 || a.requests("place"))
 	if !service || !restartGenerators[0].fits(a) {
 		return false
 	}

@@ -20,7 +20,9 @@ type actor struct {
 	api      API             // nil unless it stands in for an outside API
 
 	commands []Command // the versions of its program, if it has any
+	nodes    []Version // the versions of its state machine, if it has any
 	version  int       // that starts next
+	age      int       // without versions of its own: how far its last message was behind the newest one of its receiver
 	tool     *tool     // runs in place of them, if it is not nil
 	mayExit  bool      // see [Host.ExpectStarts]
 	stock    bool      // see [Host.SetStock]

@@ -54,7 +54,7 @@ func (w *Host) Stop(id engine.NodeID, grace time.Duration) { w.stop(id, grace, w
 func (w *Host) stop(id engine.NodeID, grace time.Duration, full bool) {
 	a := w.actor(id)
 	switch {
-	case a.Cached:
+	case a.Cached, len(a.nodes) > 0: // a deployment leaves the page cache alone
 		w.Kill(id)
 		return
 	case !a.IsMachine():

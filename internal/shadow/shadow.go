@@ -100,14 +100,14 @@ func (w *Nodes) MayRot(server sim.NodeID) bool {
 	return w.allows("bitrot", server)
 }
 
-// SecondNode starts a node of a server on a disk, apart from the run: what it sends, logs and asserts goes nowhere. The error
-// says that it has halted or panicked.
+// SecondNode starts a node of a server on a disk, apart from the run: what it sends, logs and asserts goes nowhere. It has the
+// version that a restart would have. The error says that it has halted or panicked.
 func (w *Nodes) SecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, error) {
 	twin := w.twin
 	twin.Skip(w.Now())
 	a := twin.Actor(server)
 	return w.startApart(w.Actor(server), disk, func() sim.Node {
-		node := a.NewNode()
+		node := host.Of(twin).NewNode(server, w.NextVersion(server))
 		if watch.IsSameNode(node, a.LastNode) {
 			panic(errSameNode)
 		}
@@ -122,7 +122,7 @@ func (w *Nodes) SecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, err
 func (w *Nodes) OwnSecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, error) {
 	a := w.Actor(server)
 	return w.startApart(a, disk, func() sim.Node {
-		node := a.NewNode()
+		node := w.NewNode(server, w.NextVersion(server))
 		if watch.IsSameNode(node, a.LastNode) { // which must not be started while it runs
 			panic(errSameNode)
 		}
