@@ -44,6 +44,9 @@ var pivots = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: pivot
 
 // pickForNodes is [Allowance.pick] for a world without machines.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
+	if picksStrands(source, a) {
+		return strands.profile(choice.NewStream(source, "plan", "mix")), mode
+	}
 	if pivots.fits(a) && choice.NewStream(source, "plan", "pivots").N(5) == 4 {
 		p = pivots.profile(choice.NewStream(source, "plan", "mix"))
 		p.zoned = true
@@ -90,6 +93,7 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 	if s.needs == "pivot" {
 		generators = []generator{reacting(rules), crashes, cuedPace, lastWriteRots}
 	}
+	generators = append(generators, upgrades)
 	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
 }
 

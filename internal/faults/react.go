@@ -44,6 +44,7 @@ import (
 //   - "sever" cuts the link of a message in its direction, and "clog" stalls it. "silence" cuts all links from its sender.
 //   - "pivot" lets only a bare quorum talk, and holds all other messages. At steps of the protocol it changes to a quorum
 //     with one server in common, and gives clients a [Cue]. "topple" also restarts servers then.
+//   - "strand" cuts off the node too, and lets the operator begin an [Action] at that moment.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
 //   - With Disks: "kill", "writeerror", "readerror", "syncfailure", "diskfull", "reset" or "stall" at the operation.
 //   - With Disks, and followed by a crash after some more writes: "tear" crashes a node just after a write to several

@@ -68,6 +68,8 @@ var stepReactions = []reaction{
 	{"clog", "stall one direction of a link", []string{"clog", "delay"}, sent, eachServer, one((*occasion).clog)},
 	{"clientpause", "pause a client", []string{"clientpause", "pause", "delay"}, nodeMessages, wholeZone, first((*occasion).pauseClient)},
 	{"clientcut", "cut off a client", []string{"clientcut", "partition", "loss"}, nodeMessages, wholeZone, first((*occasion).cutClient)},
+	{"strand", "cut off a node and let the operator begin an action", []string{"partition", "action"}, sent,
+		wholeZone, first((*occasion).strand)},
 	{"buggify", "take rare code paths", []string{"buggify"}, nil, wholeZone, nil},
 }
 

@@ -2,19 +2,41 @@ package runner
 
 import (
 	"slices"
+	"strconv"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
 )
 
-// An operator carries out the [Setup.Actions] that the plan asks for, one after the other.
+// mostOperators limits [Setup.Operators], each of which costs a client for each action.
+const mostOperators = 64
+
+// An operator carries out the [Setup.Actions] that the plan asks for. They begin in that order.
 type operator struct {
-	queue     []order // the first is in progress if busy is set
-	busy      bool
-	acted     bool     // an action has begun
+	queue     []order // that have no desk yet
+	desks     []*desk
 	completed []string // the names of the actions that have ended
 	dismissed bool     // the faults have ended, so no further one begins
+	acted     bool     // an action has begun, and the faults are therefore to end on all servers
+
+	coreTrial
+}
+
+// A desk is a client that carries out one of the actions.
+type desk struct {
+	action string
+	client sim.NodeID
+	order  *order // nil while it is free
+	busy   bool   // it has begun its order
+	begun  int    // how many so far
+}
+
+// busy reports whether an action is in progress.
+func (o *operator) busy() bool {
+	return slices.ContainsFunc(o.desks, func(d *desk) bool { return d.busy })
 }
 
 // An order is an entry of the plan whose time has come.
@@ -30,11 +52,19 @@ func (s *Setup) actionNames() []string {
 	return sorted.Keys(s.Actions)
 }
 
-// startOperator adds a client for each action. They don't share one, since a machine can either run functions or
+// startOperator adds the clients of each action. Actions don't share one, since a machine can either run functions or
 // execute binaries.
 func (r *run) startOperator() {
-	for _, name := range r.setup.actionNames() {
-		(*sim.World)(r.world).Go(name, func(p *sim.Process) { r.operate(p, name) })
+	faults.UseActions(r.world, r.setup.actionNames())
+	for _, action := range r.setup.actionNames() {
+		for i := range max(r.setup.Operators, 1) {
+			d, name := &desk{action: action}, action
+			if i > 0 {
+				name += " " + strconv.Itoa(i+1)
+			}
+			d.client = (*sim.World)(r.world).Go(name, func(p *sim.Process) { r.operate(p, d) })
+			r.operator.desks = append(r.operator.desks, d)
+		}
 	}
 }
 
@@ -44,36 +74,59 @@ func (r *run) order(action string, began func()) {
 		return
 	}
 	r.operator.queue = append(r.operator.queue, order{action, began})
+	r.dispatch()
+}
+
+// dispatch gives the first order of the queue to a desk, unless all operators have one.
+func (r *run) dispatch() {
+	o, taken := &r.operator, 0
+	for _, d := range o.desks {
+		if d.order != nil {
+			taken++
+		}
+	}
+	if len(o.queue) > 0 && taken < max(r.setup.Operators, 1) {
+		free := slices.IndexFunc(o.desks, func(d *desk) bool { return d.order == nil && d.action == o.queue[0].action })
+		o.desks[free].order = new(o.queue[0])
+		o.queue = o.queue[1:]
+	}
 	r.world.Notify()
 }
 
-// operate carries out an action whenever it is its turn.
-func (r *run) operate(p *sim.Process, action string) {
+// operate carries out the orders of a desk.
+func (r *run) operate(p *sim.Process, d *desk) {
 	w, o := r.world, &r.operator
-	due := func() bool { return len(o.queue) > 0 && o.queue[0].action == action }
 	for {
-		(*engine.Process)(p).Await("a pause between actions", func() bool { return o.dismissed || due() })
+		(*engine.Process)(p).Await("a pause between actions", func() bool { return o.dismissed || d.order != nil })
 		if o.dismissed {
 			if r.drawsPlan { // a long search that could have had the action, and never has, is unknown
-				w.Sometimes(completesAction+action+"”", slices.Contains(o.completed, action))
+				w.Sometimes(completesAction+d.action+"”", slices.Contains(o.completed, d.action))
 			}
 			return
 		}
-		o.busy, o.acted = true, true
-		o.queue[0].began()
-		r.setup.Actions[action](p)
+		d.busy, o.acted = true, r.healsAll
+
+		// In a list of steps, the beginning is a step, to which the messages of the action belong. The plan alone decides
+		// whether the action takes place.
+		d.begun++
+		conduct.Of(w).Admit((*engine.Process)(p), d.begun)
+		d.order.began()
+		r.setup.Actions[d.action](p)
 		p.Log("has completed the action")
-		o.completed = append(o.completed, action)
-		o.busy = false
-		o.queue = o.queue[1:]
-		w.Notify()
+		o.completed = append(o.completed, d.action)
+		d.order, d.busy = nil, false
+		r.dispatch()
 	}
 }
 
 // dismissOperator is called when the faults end.
 func (r *run) dismissOperator() {
-	r.operator.dismissed = true
+	o := &r.operator
+	o.dismissed = true
 	if len(r.setup.Actions) > 0 {
 		r.world.Notify()
+	}
+	if o.busy() || len(o.completed) > 0 {
+		r.tryCore()
 	}
 }

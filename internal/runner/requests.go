@@ -53,7 +53,7 @@ func (c *Client) AwaitCalm() {
 	c.AwaitHeal()
 	r := c.workload.run
 	w := r.world
-	calm := func() bool { return !r.operator.busy && host.Of(w).StopsEnd() <= w.Now() }
+	calm := func() bool { return !r.operator.busy() && host.Of(w).StopsEnd() <= w.Now() }
 	c.process().Await("a pause until actions and stops have ended", calm)
 }
 

@@ -20,6 +20,7 @@ type Setup struct {
 	Workload     Workload
 	Ready        func(p *sim.Process) error
 	Actions      map[string]func(p *sim.Process)
+	Operators    int
 	Check        func() (checkers.Verdict, []checkers.Violation)
 	Faults       string
 	Without      []string
@@ -46,13 +47,13 @@ type Setup struct {
 	Missing      func() string
 	CatchUp      []*Replicas
 
-	ownFaults
-
 	sources
 }
 
-// sources says where the sizes of a setup come from.
+// sources says where the faults and the sizes of a setup come from.
 type sources struct {
+	ownFaults
+
 	ready     ReadyMade
 	stated    []string // see [Result.Stated]
 	spanIsSet bool     // by the test or by a parameter
@@ -210,6 +211,9 @@ func (s *Setup) check(servers []sim.NodeID) error {
 					i, name, strings.Join(known, ", "))
 			}
 		}
+	}
+	if s.Operators < 0 || s.Operators > mostOperators {
+		return fmt.Errorf("scenarios.Setup.Operators is %d: want up to %d actions at once, or 0 for one", s.Operators, mostOperators)
 	}
 	for _, name := range s.actionNames() {
 		if name == "" || s.Actions[name] == nil {

@@ -48,6 +48,18 @@ var rows = map[string]func(r *ring){
 	"Actions": func(r *ring) {
 		r.setup.Actions = map[string]func(*sim.Process){"backup": func(*sim.Process) { r.saw() }}
 	},
+	"Operators": func(r *ring) {
+		acting := 0
+		r.setup.Operators = 2
+		r.setup.Actions = map[string]func(*sim.Process){"backup": func(p *sim.Process) {
+			acting++
+			if acting == 2 {
+				r.saw()
+			}
+			p.Sleep(span)
+			acting--
+		}}
+	},
 	"Check": func(r *ring) { r.atCheck(r.saw) },
 	"Faults": func(r *ring) {
 		r.setup.Faults = "network"
