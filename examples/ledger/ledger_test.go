@@ -91,33 +91,45 @@ func addBareGroup(w *sim.World, onApply func(op uint64, r Request, result Result
 	g := &group{log: scenarios.NewReplicas(w, "the log of "+strings.Join(names, ","), names...)}
 	every := sim.Choose[uint64](w, "checkpoint every", 1000, 10, 2)
 	for _, name := range names {
-		g.ids = append(g.ids, w.AddNode(name, func() sim.Node {
-			return &Replica{Config: Config{
-				Members: g.ids, FirstVoters: 3, CheckpointEvery: every,
-				OnRestore: func(op uint64) { g.log.Restored(name, op) },
-				OnApply: func(op uint64, r Request, result Result) {
-					g.log.Applied(name, op, fmt.Sprint(r, result))
-					if onApply != nil {
-						onApply(op, r, result)
-					}
-				},
-			}}
-		}))
+		g.ids = append(g.ids, w.AddNode(name, func() sim.Node { return g.replica(name, every, onApply) }))
 	}
 	return g
 }
 
+// replica returns a node that reports to the log of the group.
+func (g *group) replica(name string, checkpointEvery uint64, onApply func(op uint64, r Request, result Result)) *Replica {
+	return &Replica{Config: Config{
+		Members: g.ids, FirstVoters: 3, CheckpointEvery: checkpointEvery,
+		OnRestore: func(op uint64) { g.log.Restored(name, op) },
+		OnApply: func(op uint64, r Request, result Result) {
+			g.log.Applied(name, op, fmt.Sprint(r, result))
+			if onApply != nil {
+				onApply(op, r, result)
+			}
+		},
+	}}
+}
+
+// voterSets returns the voters after the last committed operation, and after each change since.
+func (r *Replica) voterSets() [][]sim.NodeID {
+	sets := [][]sim.NodeID{r.votersAt(r.log, r.commit)}
+	for op := r.commit + 1; op <= r.log.Last(); op++ {
+		change := r.log.At(op).Op.Voters
+		if change != nil {
+			sets = append(sets, change.Voters)
+		}
+	}
+	return sets
+}
+
 func declare(w *sim.World, ids []sim.NodeID) {
 	g := invariant.Of[*Replica](w, ids...)
-	g.Members = (*Replica).Voters
+	g.Quorums = func(_ sim.Message, sender *Replica) [][]sim.NodeID { return sender.voterSets() }
 	invariant.Durable(g, "an acknowledged entry is kept", func(m PrepareOK, _, kept *Replica) bool {
 		return kept.lastNormal > m.View || kept.lastNormal == m.View && kept.log.Last() >= m.Op
 	})
 	invariant.Durable(g, "a view is kept", func(m DoViewChange, _, kept *Replica) bool { return kept.view >= m.View })
-	invariant.Majority(g, "a majority has what is answered", func(m Reply, sender, kept *Replica) bool {
-		if !slices.Equal(sender.Voters(), sender.votersAt(sender.log, sender.commit)) {
-			return true // Majority knows one set of members, and during a change there are two
-		}
+	invariant.Majority(g, "a majority has what is answered", func(m Reply, _, kept *Replica) bool {
 		if kept.log.Checkpoint.Clients[m.Client].Num >= m.Num {
 			return true
 		}
