@@ -16,11 +16,12 @@ const mostOperators = 64
 
 // An operator carries out the [Setup.Actions] that the plan asks for. They begin in that order.
 type operator struct {
-	queue     []order // that have no desk yet
-	desks     []*desk
-	completed []string // the names of the actions that have ended
-	dismissed bool     // the faults have ended, so no further one begins
-	acted     bool     // an action has begun, and the faults are therefore to end on all servers
+	queue      []order // that have no desk yet
+	desks      []*desk
+	completed  []string // the names of the actions that have ended
+	dismissed  bool     // the faults have ended, so no further one begins
+	overlapped bool     // an action has begun during another one
+	acted      bool     // an action has begun, and the faults are therefore to end on all servers
 
 	coreTrial
 }
@@ -104,6 +105,7 @@ func (r *run) operate(p *sim.Process, d *desk) {
 			}
 			return
 		}
+		o.overlapped = o.overlapped || o.busy()
 		d.busy, o.acted = true, r.healsAll
 
 		// In a list of steps, the beginning is a step, to which the messages of the action belong. The plan alone decides

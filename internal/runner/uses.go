@@ -29,6 +29,7 @@ var requestTable = []request{
 	{evidence.SetupFaults, wholeField((*run).statesProfile), (*run).hadStatedProfile},
 	{evidence.SetupWith, func(r *run) []string { return r.setup.With }, (*run).hadFault},
 	{evidence.SetupActions, func(r *run) []string { return r.setup.actionNames() }, (*run).completedAction},
+	{evidence.SetupOperators, wholeField(func(r *run) bool { return r.setup.Operators > 1 }), (*run).overlappedActions},
 	{evidence.EnvBuggify, func(r *run) []string { return r.setup.Alternatives }, (*run).tookOffer},
 	{evidence.SetupKinds, wholeField(func(r *run) bool { return len(r.setup.Kinds) > 0 }), (*run).struckKinds},
 	{evidence.SetupPoints, wholeField(func(r *run) bool { return len(r.setup.Points) > 0 }), (*run).struckPoints},
@@ -86,6 +87,8 @@ func (r *run) hadFault(kind string) bool {
 func (r *run) completedAction(name string) bool {
 	return slices.Contains(r.operator.completed, name)
 }
+
+func (r *run) overlappedActions(string) bool { return r.operator.overlapped }
 
 // tookOffer is for the code on machines. The world itself counts the alternatives of nodes, declared or not.
 func (r *run) tookOffer(name string) bool { return host.Of(r.world).TookOffer(name) }

@@ -16,6 +16,7 @@ var unusedAdvice = map[evidence.Field]string{
 		"and with a Setup.Faults that has this kind",
 	evidence.SetupActions: "which the operator has carried out in no run. Run the default search with a profile that has faults, " +
 		`or give a plan with the fault "action"`,
+	evidence.SetupOperators: "since no two actions were in progress at once. Run the default search with actions that take time",
 	evidence.EnvBuggify: "which was true in no run. The profiles mix, swarm and chaos make it true, " +
 		"unless Setup.Without has buggify, or Setup.Alternatives has only other names",
 	evidence.Invariant: "which was always true of a server with an empty disk too. That is right if it is kept by waiting " +

@@ -23,6 +23,7 @@ const (
 	SetupFaults     Field = "Setup.Faults"
 	SetupInterleave Field = "Setup.Interleave"
 	SetupKinds      Field = "Setup.Kinds"
+	SetupOperators  Field = "Setup.Operators"
 	SetupPoints     Field = "Setup.Points"
 	SetupRest       Field = "Setup.Rest"
 	SetupRestDown   Field = "Setup.RestDown"
