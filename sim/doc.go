@@ -53,7 +53,9 @@
 //
 // # Running a world yourself
 //
-// A test of one particular sequence of events makes its own world with [NewWorld].
+// A [Script] takes a world of nodes through one particular sequence of messages and timers.
+//
+// A test can also make its own world with [NewWorld].
 // It injects faults with methods such as [World.Crash], [World.Pause] and
 // [World.Network], schedules them with [World.At], lets time pass with
 // [World.RunFor], and ends with [World.Close]. The examples of this package do that.

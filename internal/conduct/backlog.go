@@ -24,6 +24,9 @@ type input struct {
 	origin  *provenance
 	ordered bool // its link keeps the order of messages
 
+	held bool // a script has put it aside
+	copy bool // a script has made it from another one
+
 	latestCopy time.Duration // replaces latest after a delivery, since a duplicate is often late by itself
 }
 

@@ -1,6 +1,7 @@
 package conduct
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -18,6 +19,11 @@ type conductor struct {
 	free      steplist.Freedoms // what is left of that for those that the list only implies
 	mayBeDown func(servers []engine.NodeID) bool
 	until     time.Duration // no step is taken later
+	mostSteps int           // after so many in the log it takes no more
+
+	// timersWait lets a message overtake a timer that is overdue, as it can in a real process. The inbox of a simulated node
+	// never does that.
+	timersWait bool
 
 	rest     []steplist.Step // the first is being taken
 	backlogs []*backlog      // by node, from 1
@@ -27,14 +33,39 @@ type conductor struct {
 	tried    int             // how many of those have been
 }
 
-// Play runs the world until the list has ended, or up to a time. Afterwards the world runs
-// as usual. MayBeDown says whether the setup allows some servers to be crashed together, from now on.
-func (l *Log) Play(allowed steplist.Freedoms, until time.Duration, mayBeDown func([]engine.NodeID) bool) {
-	w := l.world
-	c := &conductor{
-		world: w, log: l, allowed: allowed, free: allowed.Without(l.list.Without),
-		until: until, mayBeDown: mayBeDown, rest: l.list.Steps,
+// Limits say what a setup allows a list of steps to do.
+type Limits struct {
+	steplist.Freedoms
+	Until     time.Duration              // no step is taken later
+	MayBeDown func([]engine.NodeID) bool // reports whether some servers may be crashed together, from now on
+}
+
+// Play runs the world until the list has ended. Afterwards the world runs as usual.
+func (l *Log) Play(limits Limits) {
+	c := l.newConductor(limits)
+	c.begin()
+	if l.list.Guess != nil {
+		newGuesser(c, l.list).play()
+	} else {
+		c.play()
 	}
+	c.end()
+}
+
+func (l *Log) newConductor(limits Limits) *conductor {
+	c := &conductor{
+		world: l.world, log: l, allowed: limits.Freedoms, free: limits.Without(l.list.Without),
+		until: limits.Until, mayBeDown: limits.MayBeDown, rest: l.list.Steps, mostSteps: math.MaxInt,
+	}
+	if l.list.Trial != nil { // one that has become much longer than its list is of no use to the minimizer
+		c.mostSteps = len(c.rest) + len(c.rest)/4 + 8
+	}
+	return c
+}
+
+// begin takes control of the messages and timers.
+func (c *conductor) begin() {
+	w, l := c.world, c.log
 	if w.Trace() != nil {
 		l.account = steplist.Account{Freedoms: c.free, Deliveries: make(map[uint64]steplist.Step)}
 	}
@@ -43,12 +74,11 @@ func (l *Log) Play(allowed steplist.Freedoms, until time.Duration, mayBeDown fun
 	w.MarkFault()
 	c.holdAll()
 	w.RunFor(0)
-	if l.list.Guess != nil {
-		newGuesser(c, l.list).play()
-	} else {
-		c.play()
-	}
+}
 
+// end gives that control back to the world.
+func (c *conductor) end() {
+	w, l := c.world, c.log
 	trial := l.list.Trial
 	l.conductor, l.ended = nil, true
 	l.open, l.current = trial != nil && trial.NotesTail, currentStep{}
@@ -87,10 +117,8 @@ func (c *conductor) play() {
 }
 
 func (c *conductor) running() bool {
-	w, list := c.world, c.log.list
-	// A trial that has become much longer than its list is of no use to the minimizer.
-	overlong := list.Trial != nil && len(c.log.taken) > len(list.Steps)+len(list.Steps)/4+8
-	return len(w.Violations()) == 0 && !w.Monitor().Stopped() && !overlong
+	w := c.world
+	return len(w.Violations()) == 0 && !w.Monitor().Stopped() && len(c.log.taken) <= c.mostSteps
 }
 
 // take takes a step, unless that is impossible.
@@ -154,7 +182,7 @@ func (c *conductor) takeInput(b *backlog, s *steplist.Step, find func(*steplist.
 			c.advance(c.until)
 		case at > w.Now():
 			c.advance(at)
-		case b.before(in) != in:
+		case b.before(in) != in && (in.timer != nil || !c.timersWait):
 			c.handle(b, b.before(in))
 		default:
 			c.log.expected = s

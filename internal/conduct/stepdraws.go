@@ -48,6 +48,8 @@ func (l *Log) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		draw.Value = given % max(n, 1) // if the code has narrowed the range, its numbers must not all become the highest
 	case ok:
 		draw.Value = min(given, n-1)
+	case random && l.scripted: // these stay the same if other steps are added to the script
+		draw.Value = (freshNumbers + 1).Choose(topic, index, n)
 	case random:
 		// This index tells the draw from all others of its topic, also in the runs from which the list was made.
 		const inStep = 1 << 63 // which no ordinary index reaches

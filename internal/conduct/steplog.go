@@ -1,5 +1,5 @@
-// Package conduct decides which message or timer comes next. It has the interceptor that notes
-// the steps of a run and makes a run follow a list of them, and what the playground does to single messages.
+// Package conduct decides which message or timer comes next. It has the interceptor that notes the steps of a run, and
+// makes a run follow a list of them or a script. It also has what the playground does to single messages.
 package conduct
 
 import (
@@ -18,6 +18,8 @@ type Log struct {
 
 	open  bool // steps are being noted
 	ended bool // the list has been played
+
+	scripted bool // a [Script] takes the place of the list
 
 	taken    []steplist.Taken
 	account  steplist.Account // of a recorded run
@@ -58,8 +60,15 @@ type provenance struct {
 	deliveries int
 }
 
-// Use prepares a world without nodes for [Log.Open] or [Log.Play].
+// Use prepares a world without nodes for [Log.Open], [Log.Play] or [Log.PlayScript].
 func Use(w *engine.World, list *steplist.List) {
+	l := newLog(w, list)
+	w.Attach(l)
+	w.SetChoices(l)
+	l.subscribe()
+}
+
+func newLog(w *engine.World, list *steplist.List) *Log {
 	l := &Log{
 		world: w, list: list, base: w.Choices(),
 		taken:   make([]steplist.Taken, 0, len(list.Steps)),
@@ -68,14 +77,16 @@ func Use(w *engine.World, list *steplist.List) {
 	for i := range list.Steps {
 		l.lastID = max(l.lastID, list.Steps[i].ID)
 	}
-	w.Attach(l)
-	w.SetChoices(l)
-	w.WatchDisks()
+	return l
+}
+
+func (l *Log) subscribe() (cancel func()) {
+	l.world.WatchDisks()
 
 	// It must count an operation before the interceptors of faults get that, which may interrupt the handler.
 	const kinds = engine.Operating | engine.DiskWaits | engine.Sent | engine.Delivered | engine.Booted | engine.Died |
 		engine.TimerSet | engine.TimerQueued | engine.TimerDue | engine.TimerFired
-	w.Intercept(kinds, l)
+	return l.world.Intercept(kinds, l)
 }
 
 // Of returns the log of a world, or nil without [Use].

@@ -38,11 +38,17 @@ func (l *Log) AwaitListEnd(p *engine.Process) {
 
 // admit takes a step that lets a client begin an operation.
 func (c *conductor) admit(b *backlog, s *steplist.Step) {
-	w, l := c.world, c.log
+	l := c.log
 	if !c.await(b, time.Duration(s.At)) {
 		return
 	}
 	l.admitted = len(l.list.Steps) - len(c.rest) + 1
+	c.wakeClient(s)
+}
+
+// wakeClient lets the client of a step notice that it may begin an operation.
+func (c *conductor) wakeClient(s *steplist.Step) {
+	w, l := c.world, c.log
 	l.expected = s
 	w.Notify()
 	w.RunFor(0)

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/faults"
+	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
@@ -43,6 +44,10 @@ type Config struct {
 	// nodes that was shrunk to a list of steps. Plan then has only the faults that are no steps, such as those of
 	// clocks and disks.
 	Steps *steplist.List `json:"-"`
+
+	// Script, if it is not nil, takes the place of a list of Steps that is empty. See simtest.Fixture for KeepLimits.
+	Script     func(*sim.Script) `json:"-"`
+	KeepLimits bool              `json:"-"`
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

@@ -7,7 +7,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// A readiness is the wait of a run for [Setup.Ready].
+// A readiness is the wait of a run for [Setup.Script] and [Setup.Ready].
 type readiness struct {
 	pending bool     // the fault phase has not begun
 	passed  bool     // Ready has returned nil
@@ -15,7 +15,7 @@ type readiness struct {
 	then    []func() // see whenReady
 }
 
-// whenReady calls f when the fault phase begins, which is at once without [Setup.Ready].
+// whenReady calls f when the fault phase begins, which is at once without those.
 func (r *run) whenReady(f func()) {
 	if r.readiness.pending {
 		r.readiness.then = append(r.readiness.then, f)
@@ -51,18 +51,17 @@ func (r *run) awaitReady() bool {
 	if !r.readiness.pending {
 		return true
 	}
-	limit := r.readyLimit()
-	w.RunWhile(func() bool { return !r.readiness.passed }, limit)
-	if r.over() {
-		return false
+	var origin time.Duration
+	if r.setup.Script != nil {
+		origin = r.playPrelude()
 	}
-	if !r.readiness.passed {
-		r.reportNeverReady(limit)
-		return false
+	if r.setup.Ready != nil {
+		if !r.awaitProbe() {
+			return false
+		}
+		// With a round origin, small changes of latencies don't move all faults against the timers of the service.
+		origin = w.Now().Truncate(time.Second) + time.Second
 	}
-
-	// With a round origin, small changes of latencies don't move all faults against the timers of the service.
-	origin := w.Now().Truncate(time.Second) + time.Second
 	if !w.RunUntil(origin) || r.over() {
 		return false
 	}
@@ -74,6 +73,16 @@ func (r *run) awaitReady() bool {
 	}
 	w.Notify()
 	return true
+}
+
+// awaitProbe runs the world until [Setup.Ready] has returned nil, and reports whether it has.
+func (r *run) awaitProbe() bool {
+	limit := r.readyLimit()
+	r.world.RunWhile(func() bool { return !r.readiness.passed }, limit)
+	if !r.over() && !r.readiness.passed {
+		r.reportNeverReady(limit)
+	}
+	return !r.over()
 }
 
 func (r *run) reportNeverReady(limit time.Duration) {

@@ -19,6 +19,7 @@ import (
 type Setup struct {
 	Workload     Workload
 	Ready        func(p *sim.Process) error
+	Script       func(s *sim.Script)
 	Actions      map[string]func(p *sim.Process)
 	Operators    int
 	Check        func() (checkers.Verdict, []checkers.Violation)

@@ -43,10 +43,13 @@ func (r *run) playSteps(plan faults.Plan) {
 		return append(slices.Clip(plan), crash).Check(shape) == nil
 	}
 	trial := r.steps.Trial
-	if trial != nil {
-		conduct.Of(w).Play(trial.Freedoms, trial.Until, mayBeDown)
-	} else {
-		conduct.Of(w).Play(r.freedoms(), r.longestSpan(plan), mayBeDown)
+	switch {
+	case trial != nil:
+		conduct.Of(w).Play(conduct.Limits{Freedoms: trial.Freedoms, Until: trial.Until, MayBeDown: mayBeDown})
+	case r.config.Script != nil:
+		r.playScript(plan, conduct.Limits{Freedoms: r.freedoms(), Until: r.longestSpan(plan), MayBeDown: mayBeDown})
+	default:
+		conduct.Of(w).Play(conduct.Limits{Freedoms: r.freedoms(), Until: r.longestSpan(plan), MayBeDown: mayBeDown})
 	}
 	if trial != nil && trial.Bound > 0 {
 		r.setup.Bound = trial.Bound
