@@ -9,6 +9,8 @@ import (
 
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/host"
+	"seedbed.example/internal/pipeline/testwriter"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/runner"
@@ -20,6 +22,7 @@ type outputs struct {
 	trace   string // file
 	html    string // file
 	report  string // file
+	test    string // file
 	disks   string // directory
 	explain bool
 }
@@ -28,13 +31,14 @@ func (o *outputs) flags(c *cobra.Command) {
 	c.Flags().StringVar(&o.trace, "trace", "", "write every event to `FILE`: "+export.TraceFormats)
 	c.Flags().StringVar(&o.html, "html", "", "write a page to `FILE` that shows which messages and faults led to the result")
 	c.Flags().StringVar(&o.report, "postmortem", "", "write a post-mortem of the failure to `FILE`, in Markdown")
+	c.Flags().StringVar(&o.test, "test", "", "write the failure to a new `FILE` that ends in _test.go, as a Go test with a script")
 	c.Flags().StringVar(&o.disks, "disks", "", "write the files of each server, and a dump of each database, to a new `DIRECTORY`")
 	c.Flags().BoolVar(&o.explain, "explain", false, "explain step by step how the violation happened")
 }
 
 // needTrace reports whether the run must be recorded.
 func (o *outputs) needTrace() bool {
-	return o.trace != "" || o.html != "" || o.report != "" || o.explain
+	return o.trace != "" || o.html != "" || o.report != "" || o.test != "" || o.explain
 }
 
 // check returns an error if a file would replace an input of the command, or the other
@@ -64,8 +68,36 @@ func (a *app) writeOutputs(o *outputs, r *runner.Result) error {
 		writeOutput("--trace", &o.trace, func(w io.Writer) error { return export.WriteTrace(w, o.trace, r) }),
 		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),
 		writeOutput("--postmortem", &o.report, func(w io.Writer) error { return a.writePostMortem(w, r) }),
+		a.writeTest(o, r),
 		a.writeDisks(o, r),
 	)
+}
+
+func (a *app) writeTest(o *outputs, r *runner.Result) error {
+	if o.test == "" {
+		return nil
+	}
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
+	if err == nil && !r.General() {
+		err = errors.New("a test can name only a bundled scenario: want one of those, or the line \"As a test\" that go test prints")
+	}
+	if err == nil {
+		r = a.recorded(r)
+		_, err = testwriter.Write(a.ctx, testwriter.Request{Scenario: scenario, Failure: r, Neighbors: a.neighborsOf(r), Path: o.test})
+	}
+	if err != nil {
+		o.test = ""
+		return fmt.Errorf("--test: %w", err)
+	}
+	return nil
+}
+
+// asTestLines returns the line of a report that says how to write the failure of a repro file as a test, if that is possible.
+func asTestLines(r *runner.Result, file string) []string {
+	if r == nil || !r.General() || host.Of(r.World).HasMachines() {
+		return nil
+	}
+	return []string{fmt.Sprintf("As a test: %s replay %s --test %s_%d_test.go", self(), quote(file), r.Scenario, r.Config.Seed)}
 }
 
 func (a *app) writeDisks(o *outputs, r *runner.Result) error {
@@ -116,5 +148,5 @@ func writeOutput(flag string, path *string, write func(io.Writer) error) error {
 
 // lines returns where the files are.
 func (o *outputs) lines() []string {
-	return printer.Files{Trace: o.trace, Page: o.html, Report: o.report, Disks: o.disks}.Lines()
+	return printer.Files{Trace: o.trace, Page: o.html, Report: o.report, Test: o.test, Disks: o.disks}.Lines()
 }

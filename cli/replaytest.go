@@ -74,6 +74,10 @@ func (a *app) openSaved(path string) (savedFailure, error) {
 
 // replayTest runs a test's file with go test, and passes its output on.
 func (a *app) replayTest(saved savedFailure, outputs outputs) error {
+	if outputs.test != "" {
+		return errors.New("--test: this is the file of a Go test: leave out the flag, and use the line \"As a test\" of the report")
+	}
+
 	// The test writes its files here, so that an old file of the same name is never taken for its work.
 	scratch, err := os.MkdirTemp("", "seedbed-replay-")
 	if err != nil {

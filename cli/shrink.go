@@ -119,6 +119,7 @@ testdata/seedbed unless you pass --repros.`,
 			if path != "" {
 				replay := self() + " replay " + quote(path)
 				lines = append(lines, "Replay:  "+replay, "Explain: "+replay+" --explain", "Picture: "+self()+" view "+quote(path))
+				lines = append(lines, asTestLines(result, path)...)
 			}
 			a.printer().Block(lines)
 			return unwritten

@@ -70,6 +70,10 @@ func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) 
 		return
 	}
 	pending.note(file, "")
+	if p.settings.writeTest != "" {
+		p.writeTest(t, file, repro, result)
+		return
+	}
 	p.fileCommand = p.replayCommand(file)
 	sameness := sameness(repro, result)
 	if repro.Violation != nil && p.settings.debug == "" && holdsInVain(repro, result) {
@@ -165,7 +169,7 @@ func sameness(repro *store.Repro, r *runner.Result) string {
 func (p *property) replayCommand(file string, variables ...string) string {
 	variables = append(variables, replayVariable+"="+quoteIfNeeded(filepath.ToSlash(file)))
 	command := testCommand(p.test)
-	if len(variables) > 1 { // a debugger takes its time
+	if strings.HasPrefix(variables[0], debugVariable) { // a debugger takes its time
 		command += " -timeout 0"
 	} else { // a run that holds says how it differs from the saved one
 		command += " -v"
@@ -184,6 +188,7 @@ func (p *property) commandsFor(r *runner.Result, file, withoutFile string) strin
 		text += "\nFrom seed: " + withoutFile
 	}
 	text += p.debugLine(r, file)
+	text += p.writeTestLine(r, file)
 	if r.Config.Steps != nil && invoked().container == nil {
 		text += "\nWhat if:   seedbed serve " + quoteIfNeeded(userPath(file))
 	}

@@ -45,6 +45,7 @@ const (
 	summaryVariable   = "SEEDBED_SUMMARY"
 	debugVariable     = "SEEDBED_DEBUG"
 	replayVariable    = "SEEDBED_REPLAY"
+	writeTestVariable = "SEEDBED_WRITE_TEST"
 )
 
 // settings are the values of these variables, and the [Options] of a test.
@@ -69,6 +70,7 @@ type settings struct {
 	keepGoing bool            // after a failure
 	debug     string          // the step or the program to debug in the first failure; "" for none
 	replay    string          // the file whose reported run is the only one; "" for none
+	writeTest string          // the file to which that run is written as a test; "" for none
 	sabotage  []sabotage.Kind // with which to repeat the runs of a test that passes
 
 	// These are set by addOptions, which also adds the options to config, strategy and ignore.
@@ -100,7 +102,7 @@ func (p *property) checkVariables(t testing.TB) {
 var variablesOfRun = []string{
 	seedVariable, fromVariable, seedsVariable, lengthVariable, setVariable, strategyVariable, depthVariable,
 	ignoreVariable, keepGoingVariable, fleetVariable, huntsVariable, doctorVariable, debugVariable, replayVariable,
-	hashVariable,
+	hashVariable, writeTestVariable,
 }
 
 // noteVariablesOfRun says which of them are set.
@@ -139,6 +141,10 @@ func readSettings(getenv func(string) string) (settings, error) {
 	}
 	s.one = number(seedVariable, 0, &s.seed)
 	s.debug, s.replay = getenv(debugVariable), getenv(replayVariable)
+	s.writeTest = getenv(writeTestVariable)
+	if s.writeTest != "" && s.replay == "" {
+		bad = append(bad, fmt.Errorf("%s is set without %s, the saved failure to write", writeTestVariable, replayVariable))
+	}
 	number(fromVariable, 0, &s.from)
 	number(seedsVariable, 1, &s.seeds)
 	number(huntsVariable, 1, &s.hunts)

@@ -51,7 +51,7 @@ func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, neighb
 }
 
 // Files are the paths of what was written about a run, or "".
-type Files struct{ Trace, Page, Report, Disks string }
+type Files struct{ Trace, Page, Report, Test, Disks string }
 
 // Lines returns where the files are.
 func (f Files) Lines() []string {
@@ -64,6 +64,9 @@ func (f Files) Lines() []string {
 	}
 	if f.Report != "" {
 		lines = append(lines, "Report:  "+f.Report)
+	}
+	if f.Test != "" {
+		lines = append(lines, "Test:    "+f.Test)
 	}
 	if f.Disks != "" {
 		lines = append(lines, "Disks:   "+f.Disks)

@@ -1,0 +1,198 @@
+package testwriter
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/report/explain"
+	"seedbed.example/sim"
+)
+
+// A transcript takes the steps of a failure with the methods that a user would call, and notes each call. A line is noted
+// before its call, since the violation ends the script within that.
+type transcript struct {
+	*writer
+	*outline
+	*names
+	script *sim.Script
+	has    func(detail) bool
+	lines  []string
+
+	remarks map[place][]string // those of the outline that have no line yet
+}
+
+func (w *writer) newTranscript(s *sim.Script, has func(detail) bool) *transcript {
+	return &transcript{
+		writer: w, outline: w.outline, names: newNames(w.pkg, w.ImportPath),
+		script: s, has: has, remarks: maps.Clone(w.outline.needs),
+	}
+}
+
+func (t *transcript) inner() *conduct.Script { return (*conduct.Script)(t.script) }
+
+func (t *transcript) note(format string, args ...any) {
+	t.lines = append(t.lines, fmt.Sprintf(format, args...))
+}
+
+func (t *transcript) node(id int) string { return t.variable(t.script.World().Name(sim.NodeID(id))) }
+
+func (t *transcript) play() {
+	t.script.MayRefuse()
+	t.dropLost(0)
+	for i, step := range t.steps {
+		t.remark(place{step: i})
+		if step.Within == "" && !t.automatic[step.ID] { // a crash within a step was announced before that
+			t.take(i)
+		}
+		t.remark(place{step: i, after: true})
+		t.dropLost(step.ID)
+	}
+}
+
+// take takes the step with an index.
+func (t *transcript) take(i int) {
+	s, step := t.script, t.steps[i]
+	node := sim.NodeID(step.Node)
+	begin := func(earliest time.Duration) {
+		t.wait(i, earliest)
+		t.answer(i)
+		t.interrupt(i + 1)
+		t.inner().SetNextID(step.ID)
+	}
+	switch step.Do {
+	case steplist.Deliver:
+		m, text, earliest := t.selectMessage(step.Step)
+		if !step.Again && t.duplicated[step.Sending()] {
+			t.note("s.Duplicate(%s)", text)
+			s.Duplicate(m)
+		}
+		begin(earliest)
+		t.note("s.Deliver(%s)", text)
+		s.Deliver(m)
+	case steplist.Drop:
+		t.drop(step.Step)
+	case steplist.Timer:
+		begin(t.inner().Due(node, step.Name))
+		t.note("s.Fire(%s, %q)", t.node(step.Node), step.Name)
+		s.Fire(node, step.Name)
+	case steplist.Operation:
+		for n, operation := range t.operations[step.ID] {
+			if n == 0 {
+				begin(0)
+			}
+			t.operate(operation, step.Event)
+		}
+	case steplist.Crash:
+		begin(0)
+		t.note("s.Crash(%s)", t.node(step.Node))
+		s.Crash(node)
+	case steplist.Kill:
+		begin(0)
+		t.note("s.Kill(%s)", t.node(step.Node))
+		s.Kill(node)
+	case steplist.Restart:
+		if s.World().HaltReason(node) == nil {
+			begin(s.World().Now() + steplist.ShortestDowntime)
+		} else {
+			begin(step.Time) // its supervisor decides when, so a wait could only miss the start
+		}
+		t.note("s.Restart(%s)", t.node(step.Node))
+		s.Restart(node)
+	}
+}
+
+// wait lets the time pass until that of a step, if the step would otherwise be taken earlier.
+func (t *transcript) wait(i int, earliest time.Duration) {
+	now, due := t.script.World().Now(), t.steps[i].Time
+	if due > max(now, earliest) && t.has(detail{sort: "wait", index: i}) {
+		t.note("s.Wait(%s)", t.duration(due-now))
+		t.script.Wait(due - now)
+	}
+}
+
+// answer gives a step its random numbers.
+func (t *transcript) answer(i int) {
+	draws := t.steps[i].Draws
+	for first, draw := range draws {
+		hasTopic := func(other steplist.Draw) bool { return other.Domain == draw.Domain && other.Subject == draw.Subject }
+		if slices.IndexFunc(draws, hasTopic) < first || !t.has(detail{"draws", draw.Domain + " " + draw.Subject, i}) {
+			continue
+		}
+		var values []uint64
+		for _, other := range draws {
+			if hasTopic(other) { // a list leaves out the benign answers
+				values = append(values, make([]uint64, other.N-len(values))...)
+				values = append(values, other.Value)
+			}
+		}
+		list := strings.ReplaceAll(strings.Trim(fmt.Sprint(values), "[]"), " ", ", ")
+		t.note("s.Answer(%q, %q, %s)", draw.Domain, draw.Subject, list)
+		t.script.Answer(draw.Domain, draw.Subject, values...)
+	}
+}
+
+// interrupt announces the step with an index, if that is a crash within the one before it.
+func (t *transcript) interrupt(i int) {
+	if i == len(t.steps) || t.steps[i].Within == "" || t.automatic[t.steps[i].ID] {
+		return
+	}
+	crash, method, call := t.steps[i], "CrashIn", t.script.CrashIn
+	if crash.Do == steplist.Kill {
+		method, call = "KillIn", t.script.KillIn
+	}
+	t.remark(place{step: i})
+	t.answer(i)
+	t.note("s.%s(%s, %q, %d)", method, t.node(crash.Node), crash.Within, crash.N)
+	call(sim.NodeID(crash.Node), string(crash.Within), crash.N)
+}
+
+// operate begins the operation of a step. Event is where the report tells it.
+func (t *transcript) operate(step steplist.Step, event uint64) {
+	client := sim.NodeID(step.Node)
+	inputs, ofStore := t.Failure.Inputs(step)
+	for _, in := range inputs {
+		t.note("s.Do(%s, %s)", t.node(step.Node), t.input(in))
+		t.script.Do(client, in)
+	}
+	if ofStore {
+		return
+	}
+	line := fmt.Sprintf("s.Begin(%s, %d)", t.node(step.Node), step.N)
+	i := slices.IndexFunc(t.explanation.Lines, func(l explain.Line) bool { return l.Event == event })
+	if i >= 0 {
+		line += " " + briefComment(t.explanation.Lines[i].Text)
+	}
+	t.note("%s", line)
+	t.script.Begin(client, step.N)
+}
+
+// dropLost loses the messages of a step that the failing run has lost. A script that did not would deliver them when it ends.
+func (t *transcript) dropLost(sender int) {
+	for _, lost := range t.lost[sender] {
+		if lost.isNeeded || t.has(detail{sort: "loss", index: int(lost.Event)}) {
+			t.drop(lost.Delivery)
+		}
+	}
+}
+
+func (t *transcript) drop(step steplist.Step) {
+	m, text, _ := t.selectMessage(step)
+	t.note("s.Drop(%s)", text)
+	t.script.Drop(m)
+}
+
+// remark notes the comments of a place.
+func (t *transcript) remark(at place) {
+	if len(t.remarks[at]) > 0 {
+		t.note("")
+	}
+	for _, text := range t.remarks[at] {
+		t.note("%s", comment(text))
+	}
+	delete(t.remarks, at)
+}
