@@ -132,6 +132,12 @@ func TestCoreIsJudgedAfterAnAction(t *testing.T) {
 			w.Always("Heal is called once", calls == 1)
 		}
 	}
+	noDeafPeer := func(w *sim.World, s *runner.Setup) {
+		s.Done = func() bool {
+			a, _ := w.Node(1).(*pinger)
+			return a != nil && (!a.hears(3) || !a.deaf[3])
+		}
+	}
 	impatient := func(p *sim.Process) {
 		var err error
 		for range 20 {
@@ -147,6 +153,7 @@ func TestCoreIsJudgedAfterAnAction(t *testing.T) {
 		fails, excused bool // in some runs
 	}{
 		"a deaf server holds up the core":     {needsA, nothing, plain, deafC, true, true}, // excused if a is outside
+		"or keeps it from being done":         {nothing, nothing, noDeafPeer, deafC, true, false},
 		"the groups lack a needed server":     {needsC, nothing, grouped, downC, true, false},
 		"the action may have changed quorums": {needsC, nothing, plain, downC, false, true},
 		"and a client does not wait long":     {impatient, nothing, plain, downC, false, true},

@@ -61,9 +61,9 @@ func (r *run) suspicionOf(v *engine.Violation, waited time.Duration) suspicion {
 		return notTheAction
 	case v.Checker != "liveness" && (handling == nil || handling.Client == 0 || waited < leastPatience):
 		return notTheAction
-	case r.operator.busy() || r.workloadFinished(): // Setup.Done may wait for work that an action has left to the servers
+	case r.operator.busy():
 		return maybeTheAction
-	case r.setup.Groups != nil:
+	case r.setup.Groups != nil && !r.workloadFinished(): // Setup.Done may wait for work that an action has left to any server
 		return notTheAction
 	case v.Checker == "liveness":
 		return maybeTheQuorum
