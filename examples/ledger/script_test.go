@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
 )
@@ -72,20 +71,16 @@ func TestScriptLateStateTransfer(t *testing.T) {
 
 // A new primary must not change the members before a quorum of the old ones is in its view (Ongaro, 2015).
 func TestScriptCompetingChanges(t *testing.T) {
-	fiveHosts := func(w *sim.World) scenarios.Setup {
-		x := newWitness(w)
-		setup := x.setup(addGroup(w, x.applied, "a", "b", "c", "d", "e"))
-		setup.CatchUp = nil
-		return setup
-	}
-	simtest.Play(t, fiveHosts, func(s *sim.Script) {
+	simtest.Play(t, membersWorld, func(s *sim.Script) {
 		a, b, c, d, e := s.Node("a"), s.Node("b"), s.Node("c"), s.Node("d"), s.Node("e")
+		s.Among().Until("all follow a", func() bool { return len(replica(s, a).acked) == 4 })
 		request(s, "add d", a, Reconfigure{[]sim.NodeID{a, b, c, d}})
 		s.Among().Until("all know that d votes", func() bool { return replica(s, e).commit == 1 })
 
 		request(s, "add e", a, Reconfigure{[]sim.NodeID{a, b, c, d, e}})
 		s.Among(a, e).Until("e knows that it votes", func() bool { return replica(s, e).log.Last() == 2 })
 		s.Among(b, c, d).Until("b leads", replica(s, b).Leads)
+		s.Among(b, c).Settle()
 
 		s.MayRefuse() // d has not heard that b leads
 		request(s, "remove d", b, Reconfigure{[]sim.NodeID{a, b, c}})

@@ -45,6 +45,12 @@ var rows = map[string]func(r *ring){
 			return nil
 		}
 	},
+	"Script": func(r *ring) {
+		r.setup.Script = func(s *sim.Script) {
+			s.Fire(1, "")
+			r.saw()
+		}
+	},
 	"Actions": func(r *ring) {
 		r.setup.Actions = map[string]func(*sim.Process){"backup": func(*sim.Process) { r.saw() }}
 	},
