@@ -141,6 +141,13 @@ func TestScriptTakesItsSteps(t *testing.T) {
 			s.Deliver(held)
 			return gotBy(s, b)
 		}, want: "&{3}"},
+		"held while its copy arrives": {script: func(s *sim.Script) any {
+			s.Duplicate(notes)
+			held := s.Hold(notes)
+			s.Among().Settle()
+			s.Deliver(held)
+			return gotBy(s, b)
+		}, want: "&{1} &{2} &{3} &{1}"},
 		"a side runs alone": {script: func(s *sim.Script) any {
 			s.Among(c).Until("c is late", func() bool { return len(scribeAt(s, c).got) == 2 })
 			return fmt.Sprint(gotBy(s, c), gotBy(s, b) == "", s.Has(notes), s.World().Now().Truncate(time.Second))

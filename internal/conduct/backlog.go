@@ -24,8 +24,8 @@ type input struct {
 	origin  *provenance
 	ordered bool // its link keeps the order of messages
 
-	held bool // a script has put it aside
-	copy bool // a script has made it from another one
+	handled bool // unlike origin, this tells apart the copies that a script has made
+	held    bool // a script has put it aside
 
 	latestCopy time.Duration // replaces latest after a delivery, since a duplicate is often late by itself
 }
@@ -95,7 +95,7 @@ func (in *input) precedes(other *input) bool {
 // take notes that the node handles an input.
 func (b *backlog) take(in *input, mayDuplicate bool) {
 	b.arrived = max(b.arrived, in.earliest)
-	in.optional = true
+	in.optional, in.handled = true, true
 	in.latest = max(in.latest, in.latestCopy)
 	in.closed = in.local() || !mayDuplicate || in.origin.deliveries > 0
 	if !in.ordered {

@@ -55,7 +55,7 @@ func (m Selection) Fits(p *engine.Packet) bool {
 func (s *Script) waiting() (all []*input) {
 	for _, b := range s.c.backlogs {
 		for _, in := range b.messages {
-			if !in.closed && !b.isOverdue(in) && (in.origin.deliveries == 0 || in.copy) {
+			if !in.closed && !in.handled && !b.isOverdue(in) {
 				all = append(all, in)
 			}
 		}
@@ -164,9 +164,8 @@ func (s *Script) Deliver(m Selection) {
 
 func (s *Script) deliver(in *input) (taken bool) {
 	b := s.c.backlog(in.packet.To)
-	deliveries := in.origin.deliveries
 	find := func(*steplist.Step) *input {
-		if in.closed || in.origin.deliveries > deliveries { // a limit has made the conductor deliver it first
+		if in.closed || in.handled { // a limit has made the conductor deliver it first
 			return nil
 		}
 		return in
@@ -205,7 +204,7 @@ func (s *Script) Duplicate(m Selection) {
 		s.cannot("%s can't be duplicated: %s", s.describe(in), whyReliable(in))
 	}
 	second := *in
-	second.copy, second.held, second.optional = true, false, true
+	second.held, second.optional = false, true
 	second.latest = max(in.latest, in.latestCopy)
 	b := s.c.backlog(in.packet.To)
 	b.messages = slices.Insert(b.messages, slices.Index(b.messages, in)+1, &second)

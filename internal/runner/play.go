@@ -155,6 +155,12 @@ func (c *storeClient) noteInput(number int, in history.Input) {
 	s.inputs[number] = append(s.inputs[number], in)
 }
 
+// IsOfWorkload reports whether a client belongs to the workload, unlike that of an action.
+func (r *Result) IsOfWorkload(client sim.NodeID) bool {
+	run, _ := runOf(r.World)
+	return run.clients != nil && slices.Contains(run.clients.ids, client)
+}
+
 // Inputs returns what a client has sent to a store for a step of a recorded list that admits an operation. It reports false if the
 // workload has no store.
 func (r *Result) Inputs(step steplist.Step) (inputs []history.Input, ofStore bool) {

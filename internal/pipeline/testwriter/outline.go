@@ -57,18 +57,18 @@ func newOutline(failure *runner.Result, neighbors []explain.Neighbor, explanatio
 			o.lost[m.Delivery.By] = append(o.lost[m.Delivery.By], loss{m, slices.ContainsFunc(neighbors, isNeeded)})
 		}
 	}
-	o.orderOperations()
+	o.orderOperations(failure)
 	o.placeNeeds(explanation.Needs.Faults, failure.World.Trace().Events)
 	return o
 }
 
 // orderOperations fills in the operations. A client begins them in the order of their numbers, whatever order the list has, and
 // its last reads after all others.
-func (o *outline) orderOperations() {
+func (o *outline) orderOperations(failure *runner.Result) {
 	o.operations = make(map[int][]steplist.Step)
 	var steps []int // the indices of those that admit one
 	for i, step := range o.steps {
-		if step.Do == steplist.Operation {
+		if step.Do == steplist.Operation && failure.IsOfWorkload(sim.NodeID(step.Node)) {
 			steps = append(steps, i)
 		}
 	}
