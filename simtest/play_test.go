@@ -89,6 +89,9 @@ var (
 	withEach  = scribesWith(func(_ *sim.World, s *scenarios.Setup) {
 		s.Workload.Client = func(client *scenarios.Client) { client.Each(func(i int) { client.Send(c, i) }) }
 	})
+	withAction = scribesWith(func(_ *sim.World, s *scenarios.Setup) {
+		s.Actions = map[string]func(*sim.Process){"greet": func(p *sim.Process) { p.Send(c, "hello") }}
+	})
 	punctual = scribesWith(func(_ *sim.World, s *scenarios.Setup) { s.Faults = "calm" })
 )
 
@@ -217,6 +220,11 @@ func TestScriptTakesItsSteps(t *testing.T) {
 			s.Among(client, c).Settle()
 			return fmt.Sprint(begun, s.World().History().Len(), len(scribeAt(s, c).got))
 		}, "1 2 2"},
+		"an action": {Fixture{World: withAction}, func(s *sim.Script) any {
+			s.Begin(s.Node("greet"), 1)
+			s.Among().Settle()
+			return gotBy(s, c)
+		}, "hello"},
 		"operations of a client's own": {Fixture{World: withEach}, func(s *sim.Script) any {
 			s.Begin(s.Node("client 1"), 7)
 			s.Begin(s.Node("client 3"), 2)

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/conduct"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/faults"
 	"seedbed.example/sim"
@@ -16,6 +17,9 @@ const mostOperators = 64
 
 // An operator carries out the [Setup.Actions] that the plan asks for. They begin in that order.
 type operator struct {
+	ordered int         // how many orders it has got
+	inSteps map[int]int // the numbers of the orders that have begun in a step of a list, by the ID of that step
+
 	queue      []order // that have no desk yet
 	desks      []*desk
 	completed  []string // the names of the actions that have ended
@@ -44,6 +48,7 @@ func (o *operator) busy() bool {
 type order struct {
 	action string
 	began  func()
+	number int // among all orders of the run, from 0
 }
 
 func (s *Setup) actionNames() []string {
@@ -74,7 +79,9 @@ func (r *run) order(action string, began func()) {
 	if r.setup.Actions[action] == nil { // a saved plan may be older than the test
 		return
 	}
-	r.operator.queue = append(r.operator.queue, order{action, began})
+	o := &r.operator
+	o.queue = append(o.queue, order{action, began, o.ordered})
+	o.ordered++
 	r.dispatch()
 }
 
@@ -112,6 +119,7 @@ func (r *run) operate(p *sim.Process, d *desk) {
 		// whether the action takes place.
 		d.begun++
 		conduct.Of(w).Admit((*engine.Process)(p), d.begun)
+		o.noteStep(conduct.Of(w).Taken(), d)
 		d.order.began()
 		r.setup.Actions[d.action](p)
 		p.Log("has completed the action")
@@ -119,6 +127,26 @@ func (r *run) operate(p *sim.Process, d *desk) {
 		d.order, d.busy = nil, false
 		r.dispatch()
 	}
+}
+
+// noteStep is called when the action of a desk begins. The last step of the run may be the one that has admitted it.
+func (o *operator) noteStep(taken []steplist.Taken, d *desk) {
+	if len(taken) == 0 {
+		return
+	}
+	last := taken[len(taken)-1]
+	if last.Do == steplist.Operation && last.Node == int(d.client) && last.N == d.begun {
+		if o.inSteps == nil {
+			o.inSteps = make(map[int]int)
+		}
+		o.inSteps[last.ID] = d.order.number
+	}
+}
+
+// ActionsInSteps says which of the actions of the plan, counted from 0, have begun in which steps of a list, by their IDs.
+func (r *Result) ActionsInSteps() map[int]int {
+	run, _ := runOf(r.World)
+	return run.operator.inSteps
 }
 
 // dismissOperator is called when the faults end.

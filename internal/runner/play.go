@@ -110,9 +110,13 @@ func (r *Result) Refusal() string {
 
 func (r *run) queueOperation(client sim.NodeID, op conduct.Operation) error {
 	l := r.clients
+	desk := slices.IndexFunc(r.operator.desks, func(d *desk) bool { return d.client == client })
 	switch {
+	case desk >= 0 && op.Number != 0:
+		r.order(r.operator.desks[desk].action, func() {})
+		return nil
 	case l == nil || !slices.Contains(l.ids, client):
-		return errors.New("want a client of Setup.Workload; Script.Go adds one of the script's own")
+		return errors.New("want a client of Setup.Workload, or that of an action for Script.Begin; Script.Go adds one of the script's own")
 	case l.Client != nil && op.Number == 0:
 		return errors.New("the workload has a function Client and no Store: want Script.Begin")
 	case l.Client == nil && op.Number != 0:
@@ -162,11 +166,11 @@ func (r *Result) IsOfWorkload(client sim.NodeID) bool {
 }
 
 // Inputs returns what a client has sent to a store for a step of a recorded list that admits an operation. It reports false if the
-// workload has no store.
+// client has no store.
 func (r *Result) Inputs(step steplist.Step) (inputs []history.Input, ofStore bool) {
 	run, _ := runOf(r.World)
 	l := run.clients
-	if l.Client != nil {
+	if !r.IsOfWorkload(sim.NodeID(step.Node)) || l.Client != nil {
 		return nil, false
 	}
 	return l.scripted[slices.Index(l.ids, sim.NodeID(step.Node))].inputs[step.N], true

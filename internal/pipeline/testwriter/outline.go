@@ -2,10 +2,12 @@ package testwriter
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
@@ -16,8 +18,9 @@ type outline struct {
 	steps      []steplist.Taken
 	automatic  map[int]bool              // the IDs of the crashes that the plan or the test makes, and of the restarts after them
 	duplicated map[steplist.Sending]bool // the messages that are delivered twice
-	lost       map[int][]loss            // by the ID of the step that has sent them
+	lost       map[int][]loss            // by the ID of the step after which they are dropped, or 0
 	operations map[int][]steplist.Step   // that clients can begin, by the ID of the step that admits them
+	actions    map[int]int               // see [runner.Result.ActionsInSteps]
 	needs      map[place][]string        // the texts of the needed faults
 }
 
@@ -37,7 +40,7 @@ func newOutline(failure *runner.Result, neighbors []explain.Neighbor, explanatio
 	log := conduct.Of(failure.World)
 	o := &outline{
 		steps: log.Taken(), automatic: make(map[int]bool), duplicated: make(map[steplist.Sending]bool),
-		lost: make(map[int][]loss), needs: make(map[place][]string),
+		lost: make(map[int][]loss), needs: make(map[place][]string), actions: failure.ActionsInSteps(),
 	}
 	dropped := make(map[steplist.Sending]bool)
 	for _, step := range o.steps {
@@ -53,9 +56,15 @@ func newOutline(failure *runner.Result, neighbors []explain.Neighbor, explanatio
 		isNeeded := func(n explain.Neighbor) bool {
 			return (n.Event == m.Event || slices.Contains(n.Others, m.Event)) && n.IsCauseOf(failure)
 		}
-		if m.Kind == steplist.Loss && !dropped[m.Delivery.Sending()] {
-			o.lost[m.Delivery.By] = append(o.lost[m.Delivery.By], loss{m, slices.ContainsFunc(neighbors, isNeeded)})
+		if m.Kind != steplist.Loss || dropped[m.Delivery.Sending()] {
+			continue
 		}
+		after := m.Delivery.By
+		next, _ := o.stepFrom(m.Event)
+		if after == 0 && next > 0 && next < len(o.steps) { // it is sent between two steps, and waits for certain after the second
+			after = o.steps[next].ID
+		}
+		o.lost[after] = append(o.lost[after], loss{m, slices.ContainsFunc(neighbors, isNeeded)})
 	}
 	o.orderOperations(failure)
 	o.placeNeeds(explanation.Needs.Faults, failure.World.Trace().Events)
@@ -68,7 +77,8 @@ func (o *outline) orderOperations(failure *runner.Result) {
 	o.operations = make(map[int][]steplist.Step)
 	var steps []int // the indices of those that admit one
 	for i, step := range o.steps {
-		if step.Do == steplist.Operation && failure.IsOfWorkload(sim.NodeID(step.Node)) {
+		_, isAction := o.actions[step.ID]
+		if isAction || step.Do == steplist.Operation && failure.IsOfWorkload(sim.NodeID(step.Node)) {
 			steps = append(steps, i)
 		}
 	}
@@ -82,17 +92,36 @@ func (o *outline) orderOperations(failure *runner.Result) {
 	}
 }
 
+// withoutActions returns a plan without the actions that the script begins.
+func (o *outline) withoutActions(plan faults.Plan) faults.Plan {
+	rest, scripted, number := faults.Plan{}, slices.Collect(maps.Values(o.actions)), 0
+	plan.Sort()
+	for _, entry := range plan {
+		_, isAction := entry.Fault.(faults.Action)
+		if !isAction || !slices.Contains(scripted, number) {
+			rest = append(rest, entry)
+		}
+		if isAction {
+			number++
+		}
+	}
+	return rest
+}
+
 // placeNeeds puts the text of each needed fault before the step in which it begins, or after that step if it has sent the message
 // that the fault hits.
 func (o *outline) placeNeeds(needs []explain.Needed, events []sim.TraceEvent) {
 	for _, needed := range needs {
-		next, isStep := slices.BinarySearchFunc(o.steps, needed.Event, func(s steplist.Taken, event uint64) int {
-			return cmp.Compare(s.Event, event)
-		})
+		next, isStep := o.stepFrom(needed.Event)
 		at := place{step: next}
 		if !isStep && next > 0 && events[needed.Event-1].Kind == sim.SendEvent {
 			at = place{step: next - 1, after: true}
 		}
 		o.needs[at] = append(o.needs[at], neededText(needed))
 	}
+}
+
+// stepFrom returns the index of the first step that does not begin before an event, and whether it begins with that.
+func (o *outline) stepFrom(event uint64) (index int, begins bool) {
+	return slices.BinarySearchFunc(o.steps, event, func(s steplist.Taken, event uint64) int { return cmp.Compare(s.Event, event) })
 }

@@ -147,6 +147,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool) *draft {
 	d.config = configWith(run, has)
 	ofConfig := len(d.details)
 	if run.Config.Steps != nil {
+		d.config.Plan = w.outline.withoutActions(d.config.Plan)
 		d.config.Steps, d.config.KeepLimits = new(steplist.List), true
 		d.config.Script = func(s *sim.Script) {
 			d.details = d.details[:ofConfig] // a run may be repeated

@@ -66,6 +66,9 @@ func (t *transcript) take(i int) {
 	}
 	switch step.Do {
 	case steplist.Deliver:
+		if !t.waits(step.Step) { // the plan or the test will send it, between two steps
+			t.wait(i, 0)
+		}
 		m, text, earliest := t.selectMessage(step.Step)
 		if !step.Again && t.duplicated[step.Sending()] {
 			t.note("s.Duplicate(%s)", text)
@@ -171,13 +174,19 @@ func (t *transcript) operate(step steplist.Step, event uint64) {
 	t.script.Begin(client, step.N)
 }
 
-// dropLost loses the messages of a step that the failing run has lost. A script that did not would deliver them when it ends.
-func (t *transcript) dropLost(sender int) {
-	for _, lost := range t.lost[sender] {
-		if lost.isNeeded || t.has(detail{sort: "loss", index: int(lost.Event)}) {
+// dropLost loses messages after a step, as the failing run has. A script that did not would deliver them when it ends.
+func (t *transcript) dropLost(after int) {
+	for _, lost := range t.lost[after] {
+		if t.waits(lost.Delivery) && (lost.isNeeded || t.has(detail{sort: "loss", index: int(lost.Event)})) {
 			t.drop(lost.Delivery)
 		}
 	}
+}
+
+// waits reports whether the message of a step does.
+func (t *transcript) waits(step steplist.Step) bool {
+	p, _, _, _ := t.inner().Locate(step)
+	return p != nil
 }
 
 func (t *transcript) drop(step steplist.Step) {
