@@ -1,11 +1,13 @@
 package watch
 
 import (
+	"fmt"
 	"maps"
 	"math"
 	"slices"
 	"testing"
 	"time"
+	"unsafe"
 
 	"pgregory.net/rapid"
 )
@@ -122,6 +124,11 @@ func changes(v *thing) []func() {
 	return all
 }
 
+func fingerprint(v any) (print digest, ok bool) {
+	print, values := new(fingerprinter).fingerprint(v)
+	return print, values <= fingerprintValues
+}
+
 func mustFingerprint(t interface{ Fatalf(string, ...any) }, v any) digest {
 	print, ok := fingerprint(v)
 	if !ok {
@@ -217,5 +224,58 @@ func TestFingerprintIgnoresCacheOfProtocolBuffers(t *testing.T) {
 	m.sizeCache = 3
 	if after, _ := fingerprint(m); after != before {
 		t.Error("the fingerprint of a message changes when its size is known")
+	}
+}
+
+// The guard's sample depends on these counts.
+func TestFingerprintCountsValues(t *testing.T) {
+	type padded struct {
+		flag bool
+		n    int64
+	}
+	for _, c := range []struct {
+		value any
+		want  int
+	}{
+		{nil, 1}, {7, 1}, {new(7), 2}, {padded{}, 3}, {[3]padded{}, 10}, {[2][3]int{}, 9}, {make([]int, 5), 6},
+		{make([]byte, 80), 11}, {"eight by", 2}, {[]any{nil, 1}, 5}, {map[int]padded{1: {}}, 5},
+	} {
+		if _, got := new(fingerprinter).fingerprint(c.value); got != c.want {
+			t.Errorf("%#v has %d values, want %d", c.value, got, c.want)
+		}
+	}
+}
+
+// An interface holds a value of one pointer itself, and any other one by a pointer.
+func TestFingerprintLooksIntoInterfaces(t *testing.T) {
+	n := 1
+	type wrapped struct{ n *int }
+	type holder struct{ fmt.Stringer }
+	for _, v := range []any{
+		&n, wrapped{&n}, [1]*int{&n}, [2]*int{nil, &n}, map[int]*int{0: &n}, map[*int]int{&n: 0}, []any{wrapped{&n}},
+		holder{counted{&n}}, holder{&counted{&n}},
+	} {
+		before := mustFingerprint(t, v)
+		n++
+		if mustFingerprint(t, v) == before {
+			t.Errorf("a change does not change the fingerprint of a %T", v)
+		}
+	}
+}
+
+type counted struct{ n *int }
+
+func (c counted) String() string { return fmt.Sprint(*c.n) }
+
+func TestFingerprintIgnoresPadding(t *testing.T) {
+	type padded struct {
+		flag bool
+		n    int64
+	}
+	values := make([]padded, 2)
+	before := mustFingerprint(t, values)
+	*(*byte)(unsafe.Add(unsafe.Pointer(&values[0]), 1)) = 1
+	if mustFingerprint(t, values) != before {
+		t.Error("the fingerprint depends on the bytes between fields")
 	}
 }
