@@ -110,14 +110,19 @@ func (c *contents) write(p []byte, offset int) {
 }
 
 func (c *contents) writeHead(p []byte, offset int) {
-	if end := offset + len(p); end > cap(c.head) && len(c.head) > 0 { // a log, which append would copy more often
-		c.head = slices.Grow(c.head, min(3*end, headSize)-len(c.head))
+	end := offset + len(p)
+	if end > cap(c.head) {
+		wanted := 3 * end // for a log, which append would copy more often
+		if len(c.head) == 0 {
+			wanted = end + end/4 // most files get at most a few more records
+		}
+		c.head = append(make([]byte, 0, min(wanted, headSize)), c.head...)
 	}
 	if offset == len(c.head) {
 		c.head = append(c.head, p...)
 		return
 	}
-	if end := offset + len(p); end > len(c.head) {
+	if end > len(c.head) {
 		c.head = append(c.head, make([]byte, end-len(c.head))...)
 	}
 	copy(c.head[offset:], p)

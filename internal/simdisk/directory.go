@@ -2,9 +2,9 @@ package simdisk
 
 import (
 	"errors"
-	"maps"
 	"slices"
 
+	"seedbed.example/internal/base/sorted"
 	"seedbed.example/storage"
 )
 
@@ -21,7 +21,7 @@ func (d *Disk) Root() *Inode { return d.root }
 func (n *Inode) Entry(name string) *Inode { return n.entries[name] }
 
 // Names returns the names in a directory, sorted.
-func (n *Inode) Names() []string { return slices.Sorted(maps.Keys(n.entries)) }
+func (n *Inode) Names() []string { return sorted.Keys(n.entries) }
 
 // Parent returns the directory that contains a directory. That of the root is the
 // root.

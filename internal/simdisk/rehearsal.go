@@ -64,8 +64,8 @@ func (c cloner) inode(n *Inode) *Inode {
 	clone.bad, clone.misplaced = slices.Clone(n.bad), slices.Clone(n.misplaced)
 	clone.suspect, clone.unreadable = slices.Clone(n.suspect), slices.Clone(n.unreadable)
 	clone.stale = maps.Clone(n.stale)
-	for _, page := range slices.Sorted(maps.Keys(n.stale)) {
-		clone.stale[page] = slices.Clone(n.stale[page])
+	for page, stale := range n.stale { //seedbed:allow each entry is copied on its own
+		clone.stale[page] = slices.Clone(stale)
 	}
 	clone.taken, clone.written = slices.Clone(n.taken), slices.Clone(n.written)
 	clone.reserved, clone.filled = slices.Clone(n.reserved), slices.Clone(n.filled)

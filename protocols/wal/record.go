@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 
 	"seedbed.example/storage"
 )
@@ -40,6 +41,8 @@ var ErrCorrupt = errors.New("checksum mismatch: data has changed on disk")
 
 // appendRecord appends a record to b. The offset is that of b[0] in the file.
 func appendRecord(b []byte, offset int, payload []byte) []byte {
+	fragments := 2 + len(payload)/(storage.SectorSize-headerSize)
+	b = slices.Grow(b, len(payload)+fragments*headerSize)
 	for kind := byte(fragmentKind | firstFragment); ; kind = fragmentKind {
 		if room := roomInSector(offset + len(b)); room < headerSize {
 			b = append(b, sectorFiller[:room]...)
@@ -70,6 +73,7 @@ func roomInSector(offset int) int { return storage.SectorSize - offset%storage.S
 // readRecord returns the record at an offset of data, and the offset after it. At the
 // end of data, payload and err are nil.
 func readRecord(data []byte, offset int) (payload []byte, next int, err error) {
+	parts := make([][]byte, 0, 16) // which stays on the stack
 	for want := byte(fragmentKind | firstFragment); ; want = fragmentKind {
 		if room := roomInSector(offset); room < headerSize && offset < len(data) {
 			if filler := data[offset:min(offset+room, len(data))]; string(filler) != sectorFiller[:room] {
@@ -92,9 +96,9 @@ func readRecord(data []byte, offset int) (payload []byte, next int, err error) {
 		if kind == fragmentKind|firstFragment|lastFragment {
 			return part, offset, nil
 		}
-		payload = append(payload, part...)
+		parts = append(parts, part)
 		if kind&lastFragment != 0 {
-			return payload, offset, nil
+			return slices.Concat(parts...), offset, nil
 		}
 	}
 }
