@@ -36,6 +36,7 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 		undrawn = append(undrawn, "newaddress", "nxdomain", "blackhole")                        // see TestCloudFindsAndExplains
 		undrawn = append(undrawn, "outage", "longvalues")                                       // see mustReplay in sim/machinetest
 		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady", "hold", "cue") // only the mix has them: see .ci/determinism
+		undrawn = append(undrawn, "clientcrash", "refuse")                                      // see TestRunsWithCrashesOfClientsRepeat
 		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
 			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
 		}

@@ -196,6 +196,13 @@ func (x *witness) readAll(p *sim.Process, client *Client) {
 	}
 }
 
+// work sends the operations of a client of the workload, and reads all accounts when the faults have ended.
+func (x *witness) work(c *scenarios.Client, client *Client) {
+	c.Each(func(int) { x.perform(c.Process, client, drawOp(c.Rand("op")), 6) })
+	c.AwaitHeal()
+	x.readAll(c.Process, client)
+}
+
 func ledgerWorld(w *sim.World) scenarios.Setup {
 	x := newWitness(w)
 	return x.setup(addGroup(w, x.applied, "a", "b", "c"))
@@ -204,10 +211,7 @@ func ledgerWorld(w *sim.World) scenarios.Setup {
 func (x *witness) setup(g *group) scenarios.Setup {
 	return scenarios.Setup{
 		Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
-			client := &Client{Caller: c, ID: fmt.Sprint("c", c.Number), Members: g.ids}
-			c.Each(func(int) { x.perform(c.Process, client, drawOp(c.Rand("op")), 6) })
-			c.AwaitHeal()
-			x.readAll(c.Process, client)
+			x.work(c, &Client{Caller: c, ID: fmt.Sprint("c", c.Number), Members: g.ids})
 		}},
 		Check:   x.check,
 		CatchUp: []*scenarios.Replicas{g.log},

@@ -74,7 +74,8 @@ func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
 			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart", "failover", "api", "slowstart", "action",
-			"outage", "longvalues", "steady", "hold", "cue", "react", "clientpause", "clientcut", "newaddress", "nxdomain", "blackhole"},
+			"outage", "longvalues", "steady", "hold", "cue", "react", "clientpause", "clientcut", "newaddress", "nxdomain", "blackhole",
+			"clientcrash", "refuse"},
 			kind.ID) {
 			continue // worst has none
 		}

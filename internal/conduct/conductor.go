@@ -84,6 +84,7 @@ func (c *conductor) end() {
 	l.open, l.current = trial != nil && trial.NotesTail, currentStep{}
 	if len(w.Violations()) == 0 && (trial == nil || trial.Extent >= steplist.ListHealed) {
 		c.releaseAll()
+		c.restartClients()
 		w.Notify()
 	}
 	if w.Trace() != nil {

@@ -43,16 +43,30 @@ func (c *conductor) interruption() *steplist.Step {
 }
 
 func (c *conductor) mayCrash(s *steplist.Step) bool {
+	node := engine.NodeID(s.Node)
+	if c.world.Client(node) != 0 { // it does not count among the servers that are down
+		return s.Do == steplist.Crash && !c.world.Finished(node) && c.mayBeDown([]engine.NodeID{node})
+	}
 	if s.Do == steplist.Crash && !c.free.Crash || s.Do == steplist.Kill && !c.free.Kill {
 		return false
 	}
-	down := []engine.NodeID{engine.NodeID(s.Node)}
+	down := []engine.NodeID{node}
 	for _, b := range c.backlogs {
-		if b.crashed && b.actor.ID() != down[0] {
+		if b.crashed && b.actor.Client == 0 && b.actor.ID() != node {
 			down = append(down, b.actor.ID())
 		}
 	}
 	return c.mayBeDown(down)
+}
+
+// restartClients ends the crashes of clients for which the list has had no restart. The recovery starts only servers.
+func (c *conductor) restartClients() {
+	w := c.world
+	for _, b := range c.backlogs {
+		if b.crashed && b.actor.Client != 0 {
+			w.At(w.Now()+steplist.ShortestDowntime, func() { w.Restart(b.actor.ID()) })
+		}
+	}
 }
 
 // restart takes a step that starts a node again. If it has halted, or the test has crashed it, that is not for the list

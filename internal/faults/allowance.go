@@ -112,6 +112,7 @@ func (a Allowance) Allows(fault Fault) bool {
 	switch f := fault.(type) {
 	case React:
 		replaced := map[string]string{"interrupt": "point", "loss": "mute", "buggify": "buggify"}[f.Then] // see withoutNames
+		drawn = drawn || f.Then == "clientcrash" && a.permits(kind) && slices.Contains(a.Kinds(), f.Then)
 		standsIn := slices.ContainsFunc(a.profile.generators, func(g generator) bool { return g.kind == replaced && a.generates(&g) })
 		return (drawn || standsIn && a.permits(kind)) && f.check(s) == nil && a.permitsReaction(f.Then)
 	case Place:
@@ -122,6 +123,8 @@ func (a Allowance) Allows(fault Fault) bool {
 		return drawn && f.check(s) == nil
 	case Action:
 		return drawn && f.check(s) == nil
+	case ClientCrash:
+		return drawn && slices.Contains(s.Clients, f.Client)
 	}
 	return drawn
 }

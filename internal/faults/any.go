@@ -16,8 +16,9 @@ import (
 // those that profiles never draw, such as a latency of an hour.
 func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
+	later := []string{"clientpause", "clientcut", "clientcrash", "refuse"} // they would change the runs of saved hunts
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
-		if onlyReacts(k.ID) || k.ID == "clientpause" || k.ID == "clientcut" { // they would change the runs of saved hunts
+		if onlyReacts(k.ID) || slices.Contains(later, k.ID) {
 			return true
 		}
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them

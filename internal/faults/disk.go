@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -165,7 +166,7 @@ func (f Misdirect) inject(in *Injector) func() {
 	return in.changeDisk(f.Node, func(c *storage.Conditions) { c.Misdirect = max(c.Misdirect, f.Rate) })
 }
 func (f PowerLoss) inject(in *Injector) func() {
-	return each(in.nodes, func(node sim.NodeID) (heal func()) {
+	return each(slices.Concat(in.nodes, in.world.Clients()), func(node sim.NodeID) (heal func()) {
 		return in.changeDisk(node, func(c *storage.Conditions) {
 			c.Lose, c.Tear, c.Reorder = f.Lose, f.Tear, f.Reorder
 		})

@@ -266,6 +266,13 @@ func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int
 	for len(core) > size && in.risk(core[len(core)-1]) > 0 {
 		core = core[:len(core)-1]
 	}
+	// A node that is half cut off can disturb the others more than one that is silent, so it mostly stays outside. On a
+	// machine such a cut stalls its connections in both directions.
+	for _, node := range in.Deaf() {
+		if len(core) > size && !host.Of(in.world).HasMachines() && choice.NewStream(source, "core", "deaf").N(4) > 0 {
+			core = without(core, []sim.NodeID{node})
+		}
+	}
 	draw := choice.NewStream(source, "core", "nodes")
 	for spare := len(core) - size; spare > 0 && draw.N(3) > 0; spare-- {
 		i := int(draw.N(uint64(len(core))))

@@ -418,6 +418,9 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" {
 			continue // see react_test.go
 		}
+		if kind.ID == "clientcrash" || kind.ID == "refuse" {
+			continue // see clientcrash_test.go of package runner, and refuse_test.go
+		}
 		if kind.Family == "databases" {
 			continue // they need PostgreSQL: see integrations/postgres
 		}

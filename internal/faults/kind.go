@@ -94,6 +94,11 @@ var kinds = []Kind{
 	kind("machines", "clientpause", "a client pauses while messages wait for it", "long garbage collection, laptop that sleeps",
 		ClientPause{}).
 		causes("pause", "delay"),
+	kind("machines", "clientcrash", "a client crashes, and its function starts again with its disk when the fault ends",
+		"deployment of the application, phone that runs out of power", ClientCrash{}).
+		onRequest(),
+	kind("machines", "refuse", "calls to a server that is down are refused at once, instead of timing out",
+		"process that has ended on a host that is up", Refuse{}),
 	kind("machines", "pause", "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}).
 		takesDown().harmless(),
 	kind("machines", "preempt", "single goroutines of a machine pause for long, at call sites that are rarely passed",

@@ -72,6 +72,14 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 	return p, mode
 }
 
+// Complete adds the faults to a drawn plan that the profile "mix" gives a few runs of nodes, whatever their styles are.
+func (a Allowance) Complete(plan Plan, source choice.Source) Plan {
+	if !a.profile.mix || a.shape.Machines {
+		return plan
+	}
+	return a.withDeafLeader(a.withRefusals(plan, source), source)
+}
+
 // profile draws the profile of a run in a style of [nodeStyles].
 func (s *reactStyle) profile(d *choice.Stream) Profile {
 	rules := func(d *draw) []React {

@@ -69,7 +69,8 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 	swarm, _ := faults.FindProfile("swarm")
 	shape := shape
 	shape.APIs, shape.Actions, shape.With = []sim.NodeID{1}, []string{"backup"}, []string{"clockstep"}
-	shape.With = append(shape.With, "newaddress", "nxdomain", "blackhole", "failover")
+	shape.With = append(shape.With, "newaddress", "nxdomain", "blackhole", "failover", "clientcrash")
+	shape.Clients = []string{"client 1"}
 	drawn := make(map[string]int)
 	for seed := range choice.Seed(200) {
 		for _, e := range swarm.Draw(seed, shape) {
@@ -81,7 +82,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 			continue
 		}
 		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" || kind.ID == "steady" ||
-			kind.ID == "hold" || kind.ID == "cue" { // with names, only the mix has them
+			kind.ID == "hold" || kind.ID == "cue" || kind.ID == "refuse" { // with names, only the mix has them
 			continue
 		}
 		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" && kind.ID != "slowstart" {
@@ -323,7 +324,7 @@ func TestWithAllNodesNamesIsolatedNodes(t *testing.T) {
 
 func TestKindsAndParametersAreDocumented(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if kind.Summary == "" || kind.StandsFor == "" || len(kind.Parameters) == 0 && kind.ID != "ordered" {
+		if kind.Summary == "" || kind.StandsFor == "" || len(kind.Parameters) == 0 && kind.ID != "ordered" && kind.ID != "refuse" {
 			t.Errorf("%+v has an empty field", kind)
 		}
 		for _, p := range kind.Parameters {

@@ -46,14 +46,16 @@ type Shape struct {
 	APIs []sim.NodeID
 	// Actions are the names of what an operator may do. Each profile with faults places some among those.
 	Actions []string
+	// Clients are the names of the clients that the fault "clientcrash" may crash.
+	Clients []string
 
 	// Without are kinds of fault that are not drawn. Neither are the other kinds with their effects, such as "crashloop" for
 	// "crash", unless With has those. But a list that leaves at most 16 kinds, as one from [KindsExcept] does, keeps them all.
 	Without []string
-	// With requests kinds that are otherwise not drawn. Those are "clockstep" and the kinds that only the profile "cloud"
-	// has, which each profile with faults then has too. It also keeps a kind that Without would remove along with another:
-	// "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset" and
-	// "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
+	// With requests kinds that are otherwise not drawn. Those are "clientcrash", "clockstep" and the kinds that only the
+	// profile "cloud" has, which each profile with faults then has too. It also keeps a kind that Without would remove along
+	// with another: "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset"
+	// and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
 	With []string
 	// Machines means that the world has machines.
 	Machines bool

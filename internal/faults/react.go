@@ -42,10 +42,12 @@ import (
 //     sent to it. With "nap", no message is late.
 //   - "partition", "oneway" or "bridge" cut off the node, and "repartition" any minority. Each ends the previous cut.
 //   - "sever" cuts the link of a message in its direction, and "clog" stalls it. "silence" cuts all links from its sender.
+//   - "deafen" counts the messages between the servers for the time Lately, and then cuts all links to the busiest one.
 //   - "pivot" lets only a bare quorum talk, and holds all other messages. At steps of the protocol it changes to a quorum
 //     with one server in common, and gives clients a [Cue]. "topple" also restarts servers then.
 //   - "strand" cuts off the node too, and lets the operator begin an [Action] at that moment.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
+//   - "clientcrash" of one of the Clients, soon after it has invoked an operation. Rate is the share of those operations.
 //   - With Disks: "kill", "writeerror", "readerror", "syncfailure", "diskfull", "reset" or "stall" at the operation.
 //   - With Disks, and followed by a crash after some more writes: "tear" crashes a node just after a write to several
 //     sectors, which needs a [PowerLoss] that tears. "shortwrite" fills the disk in the middle of a write, and "failwrite"
@@ -68,6 +70,7 @@ type React struct {
 	Timeout Duration       `json:"timeout,omitempty" doc:"the timeout that lately and lasts are meant for; they are scaled if the timers of the servers show another one" range:"1ms..876000h"`
 	Zones   [][]sim.NodeID `json:"zones,omitempty" doc:"groups of servers that are struck together"`
 	Sides   bool           `json:"sides,omitempty" doc:"whether each client reaches only one side of its partitions"`
+	Clients []string       `json:"clients,omitempty" doc:"the clients that the reaction clientcrash may crash"`
 }
 
 // String implements [Fault].
@@ -83,6 +86,10 @@ func (f React) String() string {
 	switch f.Then {
 	case "buggify":
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
+	case "clientcrash":
+		return fmt.Sprintf("crash %s, for up to %v, in %v of the operations", strings.Join(f.Clients, " or "), f.Lasts, f.Rate)
+	case "deafen":
+		return fmt.Sprintf("%s, for %v, after watching for %v", what, f.Lasts, f.Lately)
 	case "loss", "miss", "hide", "pivot", "topple", "tear", "shortwrite", "failwrite", "unsync", "restart", "receiver",
 		"writeerror", "readerror", "syncfailure", "reset": // these have no length
 	default:
@@ -135,8 +142,11 @@ func (f React) inject(in *Injector) func() {
 	}
 	r := &rule{React: f, given: f, reaction: findReaction(f.Then), reactor: in.reactor, entry: in.current}
 	in.effects[r.entry].begun = false // until it strikes
-	if f.Then == "buggify" {
+	switch f.Then {
+	case "buggify":
 		return r.takeAlternatives()
+	case "clientcrash":
+		return r.crashInOperations()
 	}
 	in.reactor.add(r)
 	return func() { in.reactor.remove(r) }

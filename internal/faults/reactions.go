@@ -64,12 +64,14 @@ var stepReactions = []reaction{
 	{"oneway", "cut off a node in one direction", []string{"oneway"}, ownSteps, wholeZone, first((*occasion).oneWay)},
 	{"bridge", "cut off a node from some others", []string{"bridge"}, ownSteps, wholeZone, first((*occasion).bridge)},
 	{"silence", "let nobody hear a node", []string{"oneway", "loss"}, sent, wholeZone, (*occasion).silence},
+	{"deafen", "let the busiest server hear no other one", []string{"oneway"}, sent, wholeZone, first((*occasion).deafen)},
 	{"sever", "cut one direction of a link", []string{"oneway", "loss"}, sent, wholeZone, one((*occasion).sever)},
 	{"clog", "stall one direction of a link", []string{"clog", "delay"}, sent, eachServer, one((*occasion).clog)},
 	{"clientpause", "pause a client", []string{"clientpause", "pause", "delay"}, nodeMessages, wholeZone, first((*occasion).pauseClient)},
 	{"clientcut", "cut off a client", []string{"clientcut", "partition", "loss"}, nodeMessages, wholeZone, first((*occasion).cutClient)},
 	{"strand", "cut off a node and let the operator begin an action", []string{"partition", "action"}, sent,
 		wholeZone, first((*occasion).strand)},
+	{"clientcrash", "crash a client in an operation", []string{"clientcrash"}, nil, wholeZone, nil},
 	{"buggify", "take rare code paths", []string{"buggify"}, nil, wholeZone, nil},
 }
 

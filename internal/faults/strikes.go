@@ -78,7 +78,7 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 			return
 		}
 		kind := KindOf(e.Fault)
-		if kind == "clientpause" || kind == "clientcut" { // no drawn plan has these, so they would seem untested
+		if kind == "clientpause" || kind == "clientcut" || kind == "clientcrash" { // few drawn plans have these, so they would seem untested
 			in.counts[kind]++
 		}
 		in.current, in.ends = r.entry, e.At+e.For

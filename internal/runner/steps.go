@@ -37,6 +37,9 @@ func (r *run) beginFaults(plan faults.Plan) bool {
 func (r *run) playSteps(plan faults.Plan) {
 	w := r.world
 	mayBeDown := func(servers []sim.NodeID) bool {
+		if w.Client(servers[0]) != 0 { // which is asked for alone
+			return r.allowance().Allows(faults.ClientCrash{Client: w.Name(servers[0])})
+		}
 		crash := faults.Entry{At: w.Now() - r.origin, Fault: faults.Crash{Nodes: servers}}
 		shape := r.shape()
 		shape.Span = max(shape.Span-r.origin, crash.At+1)

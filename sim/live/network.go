@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"reflect"
+	"syscall"
 	"time"
 
 	"seedbed.example/sim"
@@ -155,8 +156,8 @@ func (n *node) call(ctx context.Context, p packet) []byte {
 }
 
 // Call sends a message to the node at address, which is host:port, and returns the
-// answer. It gives up when ctx is done. After an error, the message may still take
-// effect.
+// answer. It gives up when ctx is done. If nobody listens at the address, the error
+// matches [sim.ErrRefused]. After any other error, the message may still take effect.
 //
 // The node sees from, with a port, as the address of the caller. Use an ID that no
 // node has, and another one for each client that the node must distinguish.
@@ -167,6 +168,9 @@ func Call[Answer sim.Message](ctx context.Context, address string, from sim.Node
 		return answer, err
 	}
 	reply, err := post(ctx, address, request)
+	if isRefusal(err) {
+		return answer, fmt.Errorf("call to %s: %w", address, sim.ErrRefused)
+	}
 	if err != nil {
 		return answer, err
 	}
@@ -179,6 +183,13 @@ func Call[Answer sim.Message](ctx context.Context, address string, from sim.Node
 		return answer, fmt.Errorf("%s answered with a %T: want a %T", address, p.Message, answer)
 	}
 	return answer, nil
+}
+
+// isRefusal reports whether a connection was refused. Package http sends a POST again only if it has written none of it, so
+// the node has not got the request.
+func isRefusal(err error) bool {
+	const onWindows = syscall.Errno(10061) // WSAECONNREFUSED
+	return errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, onWindows)
 }
 
 // client keeps connections open for the next request. It uses no proxy.

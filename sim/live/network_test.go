@@ -3,6 +3,7 @@ package live
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
 	"net"
 	"net/http"
@@ -97,6 +98,15 @@ func TestMessageTypes(t *testing.T) {
 	}
 	if _, err := Call[hidden](t.Context(), l.Addr().String(), 100, hidden{1}); err == nil || !strings.Contains(err.Error(), "no exported fields") {
 		t.Errorf("got error %v, want that the message has no exported fields", err)
+	}
+}
+
+func TestCallWithoutListenerIsRefused(t *testing.T) {
+	l := listen(t)
+	l.Close()
+	_, err := Call[ping](t.Context(), l.Addr().String(), 100, ping{})
+	if !errors.Is(err, sim.ErrRefused) {
+		t.Errorf("got error %v, want sim.ErrRefused", err)
 	}
 }
 

@@ -27,6 +27,7 @@ var samples = map[string]sample{
 	"register":     tests{dir: "examples/register", pattern: "TestRegister", seeds: 20},
 	"tickets":      tests{dir: "examples/tickets", pattern: "TestTickets", seeds: 20},
 	"lease":        tests{dir: "examples/lease", pattern: "TestLease$", seeds: 20},
+	"ledger":       tests{dir: "examples/ledger", pattern: "TestLedger$|TestClientCrash", seeds: 20},
 	"onepage":      tests{dir: "examples/onepage", pattern: "TestRegister", seeds: 20},
 	"shardkv":      tests{dir: "examples/shardkv", pattern: "TestGroup|TestShards|TestCAS", seeds: 10, packages: []string{"./kv", "./cas"}},
 	"flaws":        tests{dir: "examples/flaws", pattern: "TestSearch", seeds: 5},

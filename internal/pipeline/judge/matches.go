@@ -107,7 +107,7 @@ func whyMissed(f faults.Fault) string {
 		return "no such message was sent while the entry lasted"
 	case faults.Reset, faults.Stall:
 		return "its message did not pass between the node and one that was up while the entry lasted"
-	case faults.ClientPause, faults.ClientCut, faults.Cue:
+	case faults.ClientPause, faults.ClientCut, faults.ClientCrash, faults.Cue:
 		return `there was no client of that name; those of a workload have names such as "client 1"`
 	case faults.React:
 		return "it found no occasion for this reaction while the entry lasted"

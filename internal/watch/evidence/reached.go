@@ -74,12 +74,14 @@ const (
 	Disks            // that its servers use
 	Machines         // or programs
 	Databases
+	Clients
 )
 
 // RealFaults are those that a test names if it never draws them. Of similar kinds they have one.
 var RealFaults = []RealFault{
 	{"crash", "power failures", AnyServer},
 	{"kill", "killed processes", Disks}, // otherwise that is like a crash
+	{"clientcrash", "crashes of clients", Clients},
 	{"pause", "pauses", AnyServer},
 	{"partition", "partitions", Cluster},
 	{"loss", "lost messages", AnyServer},
