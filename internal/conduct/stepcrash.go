@@ -1,6 +1,7 @@
 package conduct
 
 import (
+	"slices"
 	"time"
 
 	"seedbed.example/internal/conduct/steplist"
@@ -10,7 +11,9 @@ import (
 // crash takes a step that crashes or kills a node between two handlers.
 func (c *conductor) crash(b *backlog, s *steplist.Step) {
 	w, a := c.world, b.actor
-	hasEffect := func() bool { return a.Up || a.Cached && s.Do == steplist.Crash }
+	hasEffect := func() bool {
+		return (a.Up || a.Cached && s.Do == steplist.Crash) && !slices.Contains(c.log.byPlan, s.ID)
+	}
 	if !hasEffect() || !c.await(b, time.Duration(s.At)) || !hasEffect() || !c.mayCrash(s) {
 		return
 	}
@@ -73,7 +76,7 @@ func (c *conductor) restartClients() {
 // to decide, and the step waits for it.
 func (c *conductor) restart(b *backlog, s *steplist.Step) {
 	w, a := c.world, b.actor
-	if a.Up {
+	if a.Up || slices.Contains(c.log.byPlan, s.ID) {
 		return
 	}
 	earliest := max(time.Duration(s.At), a.BusyUntil+steplist.ShortestDowntime) // it was busy until it went down

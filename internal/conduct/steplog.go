@@ -3,6 +3,7 @@
 package conduct
 
 import (
+	"slices"
 	"time"
 
 	"seedbed.example/internal/conduct/steplist"
@@ -26,6 +27,8 @@ type Log struct {
 	lastID   int
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [Log.ListEnd]
+
+	byPlan []int // the IDs of the steps that the plan has taken: see [Log.takenByPlan]
 
 	expected *steplist.Step // of the list, which is about to be taken
 	current  currentStep
@@ -154,6 +157,8 @@ func (l *Log) begin(s steplist.Step) {
 		s.ID, s.At = listed.ID, listed.At
 		l.current.given, l.current.crash = listed.Draws, l.conductor.interruption()
 		l.expected = nil
+	} else if planned := l.takenByPlan(s); planned != nil {
+		s.ID, s.At, l.current.given = planned.ID, planned.At, planned.Draws
 	} else {
 		l.lastID++
 		s.ID = l.lastID
@@ -253,4 +258,20 @@ func (l *Log) reach(phase steplist.Phase) {
 		l.current.crash = nil
 		l.conductor.interrupt(crash)
 	}
+}
+
+// takenByPlan returns the step of the list that an upgrade has just taken, or nil. An upgrade stays in the plan, and kills
+// and restarts its nodes at its own times. Later steps name that restart as the sender of their messages.
+func (l *Log) takenByPlan(s steplist.Step) *steplist.Step {
+	hasVersions := l.world.Translate != nil
+	if !hasVersions || l.conductor == nil || s.Do != steplist.Kill && s.Do != steplist.Restart {
+		return nil
+	}
+	rest := l.conductor.rest
+	i := slices.IndexFunc(rest, func(next steplist.Step) bool { return next.Node == s.Node && !slices.Contains(l.byPlan, next.ID) })
+	if i < 0 || rest[i].Do != s.Do {
+		return nil
+	}
+	l.byPlan = append(l.byPlan, rest[i].ID)
+	return &rest[i]
 }
