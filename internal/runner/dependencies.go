@@ -39,7 +39,7 @@ func (r *run) dependencies() (needed, others []sim.NodeID) {
 
 // drawCore draws the servers whose faults end.
 func (r *run) drawCore() []sim.NodeID {
-	if r.operator.acted { // an action needs particular servers, and may have changed which others can do without them
+	if r.operator.tried && r.healsAll { // see coretrial.go
 		return r.servers
 	}
 	if r.overtime.lasted > 0 && !r.setup.RestDown { // also if the outage was cut short, its server must come back

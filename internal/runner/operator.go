@@ -25,7 +25,6 @@ type operator struct {
 	completed  []string // the names of the actions that have ended
 	dismissed  bool     // the faults have ended, so no further one begins
 	overlapped bool     // an action has begun during another one
-	acted      bool     // an action has begun, and the faults are therefore to end on all servers
 
 	coreTrial
 }
@@ -113,7 +112,7 @@ func (r *run) operate(p *sim.Process, d *desk) {
 			return
 		}
 		o.overlapped = o.overlapped || o.busy()
-		d.busy, o.acted = true, r.healsAll
+		d.busy = true
 
 		// In a list of steps, the beginning is a step, to which the messages of the action belong. The plan alone decides
 		// whether the action takes place.
