@@ -19,8 +19,8 @@ type Objective struct {
 	Allowed int
 }
 
-// Good reports whether an operation was answered in time.
-func (o Objective) Good(op *history.Operation) bool {
+// good reports whether an operation was answered in time.
+func (o Objective) good(op *history.Operation) bool {
 	return op.Outcome == history.OK && op.Return-op.Call <= o.Within
 }
 
@@ -45,7 +45,7 @@ func Objectives(h *history.History, objectives ...Objective) (found []Violation)
 		for i := range operations {
 			if op := &operations[i]; o.covers(op.Call) {
 				all++
-				if o.Good(op) {
+				if o.good(op) {
 					good++
 				}
 			}

@@ -48,7 +48,11 @@ func (in invocation) command(test string) string {
 	if pkg == "command-line-arguments" { // the user has named files
 		pkg = quoteIfNeeded(packageDir)
 	}
-	return command + " -run " + quote(testPattern(test)) + " " + pkg + ownFlags(flag.CommandLine)
+	selection := " -run "
+	if isBenchmark(test) {
+		selection = " -run " + quote("^$") + " -bench "
+	}
+	return command + selection + quote(testPattern(test)) + " " + pkg + ownFlags(flag.CommandLine)
 }
 
 var plainWord = regexp.MustCompile(`^[\w./,-]+$`)

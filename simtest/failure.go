@@ -25,16 +25,19 @@ const (
 )
 
 // firstReport is what is known about a failure before it is shrunk.
-func firstReport(r *runner.Result, what, command string) string {
-	return fmt.Sprintf("%s, and is being shrunk; the smallest run so far is always saved\n    %s\n    To repeat it: %s",
-		what, headline(r.Violations[0]), command)
+func firstReport(r *runner.Result, what, command string, isSaved bool) string {
+	what += ", and is being shrunk"
+	if isSaved {
+		what += "; the smallest run so far is always saved"
+	}
+	return fmt.Sprintf("%s\n    %s\n    To repeat it: %s", what, headline(r.Violations[0]), command)
 }
 
 // announce prints a text at once. Without -v, the log of a test appears only when the test ends.
 func announce(t testing.TB, text string) {
 	t.Helper()
 	text = prose.ForTerminal(text)
-	if testing.Verbose() {
+	if testing.Verbose() || isBenchmark(t.Name()) { // whose result must stay one line
 		t.Log(text)
 	} else {
 		printf("seedbed: %s: %s\n", t.Name(), text)

@@ -25,7 +25,7 @@ func fieldOf(v reflect.Value, name string, kind reflect.Kind) (field reflect.Val
 // meanwhile, and leave the lock taken for good.
 func withoutLock(t testing.TB, name string, method func() bool) func() bool {
 	switch t.(type) {
-	case *testing.T, *testing.F:
+	case *testing.T, *testing.F, *testing.B:
 	default: // SameRun takes any implementation
 		return method
 	}

@@ -23,7 +23,7 @@ import (
 // those of users do. The scripts under testdata/script run it.
 func TestMain(m *testing.M) {
 	testscript.Main(m, map[string]func(){"toy": func() {
-		testing.Main(regexp.MatchString, toys, nil, nil)
+		testing.Main(regexp.MatchString, toys, toyBenchmarks, nil)
 	}})
 }
 
@@ -31,6 +31,9 @@ var toys = []testing.InternalTest{
 	{Name: "TestTwoBugs", F: func(t *testing.T) { Run(t, 60, twoBugsWorld) }},
 	{Name: "TestLateBug", F: func(t *testing.T) { Run(t, 1000, lateBugWorld) }},
 	{Name: "TestInterrupted", F: interruptedTest},
+	{Name: "TestBudget", F: func(t *testing.T) { Run(t, 50, echoWith("msgs/op", 8)) }},
+	{Name: "TestGenerousBudget", F: func(t *testing.T) { Run(t, 20, echoWith("fsyncs/op", 100)) }},
+	{Name: "TestMisspeltBudget", F: func(t *testing.T) { Run(t, 2, echoWith("messages/op", 8)) }},
 	{Name: "TestCoin", F: func(t *testing.T) { Run(t, 1000, coinWorld) }},
 	{Name: "TestFair", F: func(t *testing.T) { Run(t, 200, fairWorld) }},
 	{Name: "TestRare", F: func(t *testing.T) { Run(t, 200, rareWorld) }},

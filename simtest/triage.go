@@ -30,7 +30,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 
 	how := p.triage(t)
 	if failure.Began == nil { // otherwise the hunt has kept going, and has printed each symptom as it found it
-		how.Shrink.Announce = func(r *runner.Result) { announce(t, firstReport(r, what, command)) }
+		how.Shrink.Announce = func(r *runner.Result) { announce(t, firstReport(r, what, command, how.Path != nil)) }
 	}
 	log := &searchLog{t: t}
 	how.Shrink.Display = progress.New(progress.Log(log.announce), progress.LogInterval)
@@ -107,7 +107,7 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		}
 		return filepath.Join(dir, name)
 	}
-	if p.draw != nil && wantsNoFiles() {
+	if p.draw != nil && wantsNoFiles() || isBenchmark(p.test) { // no test would run the file of a benchmark
 		how.Path = nil
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers

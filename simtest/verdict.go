@@ -45,6 +45,7 @@ func (p *property) printHunt(t *testing.T, r *explore.Report, mismatch *explore.
 		p.note(t, fmt.Sprint("sweep: ", r.Sweep))
 	}
 	if len(r.Failures) > 0 {
+		p.noteSlowdowns(t, r.Facts())
 		return
 	}
 	if p.settings.hash != "" { // the command repeats a search, since the seed alone does not decide the run
@@ -114,6 +115,7 @@ func (p *property) conclude(t testing.TB, facts *judge.Facts) {
 	verdict, why := facts.Verdict()
 	if verdict == checkers.Unknown {
 		p.failWith(t, "unknown: "+readable(why.String()))
+		p.noteSlowdowns(t, facts)
 		return
 	}
 	p.logShown(t, facts)
@@ -132,10 +134,15 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	for _, gap := range facts.NotTested() {
 		p.note(t, "not tested: "+gap)
 	}
+	p.noteSlowdowns(t, facts)
+	p.logCounts(t, facts.Counts())
+}
+
+func (p *property) noteSlowdowns(t testing.TB, facts *judge.Facts) {
+	t.Helper()
 	for _, slowdown := range facts.Basis.Evidence.Slowdowns {
 		p.note(t, "slow: "+slowdown.String())
 	}
-	p.logCounts(t, facts.Counts())
 }
 
 // sendVerdict tells the command of Seedbed a verdict, if that has started the test.

@@ -35,6 +35,7 @@ func Checkers() []Checker {
 		{"sequential", "a client that finds a key also finds those that its writer had written before"},
 		{"invariants", "the protocol's own invariants hold at every step; for raft the five properties of the paper's figure 3"},
 		{"objectives", "enough operations are answered in time, such as 99% within 200 ms"},
+		{"budget", "a figure of a run, such as its messages per operation, stays within the limit that the test has set"},
 		{"liveness", "after the faults have ended among a quorum, every client makes progress within a deadline"},
 		{"always", "a condition passed to Always is true every time"},
 		{"never", "a condition passed to Never is never true"},

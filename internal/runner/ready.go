@@ -48,6 +48,7 @@ func (r *run) readyLimit() time.Duration { return max(r.setup.Bound, defaultBoun
 // awaitReady runs the world until the fault phase begins, and reports whether it has come that far.
 func (r *run) awaitReady() bool {
 	w := r.world
+	r.beginFigures()
 	if !r.readiness.pending {
 		return true
 	}

@@ -129,6 +129,7 @@ func (r *run) clientsFinished() bool {
 // comeToRest runs the rest, if the run has one, and then the client that has waited for it.
 func (r *run) comeToRest() {
 	w := r.world
+	r.endFigures()
 	if r.over() || r.restLength() == 0 {
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/host"
+	"seedbed.example/internal/watch/figures"
 )
 
 // decide gives the result of a run its verdict, after the phases have ended and before the world is closed.
@@ -57,6 +58,14 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 	if len(w.Violations()) > 0 {
 		return checkers.Violated, violationsOf(w)
 	}
+
+	// A wrong answer matters more than its cost. A list of steps is no load, and may end before the figures do.
+	if verdict != checkers.Violated && !r.followsList() {
+		overruns := r.overruns()
+		if len(overruns) > 0 {
+			return checkers.Violated, overruns
+		}
+	}
 	return verdict, found
 }
 
@@ -84,7 +93,11 @@ func violationsOf(w *engine.World) []checkers.Violation {
 	var all []checkers.Violation
 	for _, v := range w.Violations() {
 		message := fmt.Sprintf("at %v: %s", v.At.Round(time.Microsecond), v.Message)
-		all = append(all, checkers.Violation{Checker: v.Checker, Kind: v.Kind, About: v.About, Message: message})
+		found := checkers.Violation{Checker: v.Checker, Kind: v.Kind, About: v.About, Message: message}
+		if v.Checker == figures.Checker { // a budget stops a run only if that is far beyond it
+			found.Excess = figures.MostExcess
+		}
+		all = append(all, found)
 	}
 	return all
 }

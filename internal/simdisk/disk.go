@@ -93,6 +93,7 @@ func (d *Disk) Corrupt() bool { return d.corrupt }
 type subject struct {
 	name                  string
 	latency, sync, ignore choice.Stream
+	syncs                 int64 // so far
 
 	disk   *Disk
 	others map[string]*choice.Stream // by domain

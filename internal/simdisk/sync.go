@@ -45,6 +45,7 @@ func (n *Inode) sync(from, to int64, all bool) error {
 // not safe. If the disk ignores the sync, it makes nothing durable.
 func (d *Disk) syncData(n *Inode, s *subject, from, to int) (ignored bool, err error) {
 	writes := n.writes
+	s.syncs++
 	d.spend(s, d.conditions.SyncLatency)
 	from, to = n.splitAround(from, to)
 	switch {
@@ -102,6 +103,7 @@ func (n *Inode) WriteOut(start, stop int64) {
 func (n *Inode) syncNames() error {
 	d, s := n.disk, n.subject()
 	changes := d.changes
+	s.syncs++
 	d.spend(s, d.conditions.SyncLatency)
 	var err error
 	switch {
@@ -127,4 +129,15 @@ func (d *Disk) ignores(s *subject) bool {
 	d.corrupt = true
 	d.report("ignore", s.name, 0, nil)
 	return true
+}
+
+// Syncs returns how often each file and directory has been synced, by its path.
+func (d *Disk) Syncs() map[string]int64 {
+	counts := make(map[string]int64)
+	for path, s := range d.subjects { //seedbed:allow the result is a map too
+		if s.syncs > 0 {
+			counts[path] = s.syncs
+		}
+	}
+	return counts
 }

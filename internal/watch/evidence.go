@@ -3,6 +3,7 @@ package watch
 import (
 	"reflect"
 	"strconv"
+	"time"
 
 	"seedbed.example/internal/checklog"
 	"seedbed.example/internal/engine"
@@ -81,6 +82,7 @@ func IsSameNode(node, other engine.Node) bool {
 // A mark divides what a run has examined into before and after.
 type mark struct {
 	passed     bool
+	at         time.Duration
 	operations int // that had been invoked by then
 	assertions uint64
 }
@@ -89,12 +91,17 @@ type mark struct {
 func (x *Examination) passMark(m *mark) {
 	if !m.passed {
 		assertions, _ := x.world.Assertions()
-		*m = mark{passed: true, operations: x.world.History().Len(), assertions: assertions}
+		*m = mark{passed: true, at: x.world.Now(), operations: x.world.History().Len(), assertions: assertions}
 	}
 }
 
 // HadFault reports whether a fault has taken effect.
 func (x *Examination) HadFault() bool { return x.firstFault.passed }
+
+// FirstFault returns when that was.
+func (x *Examination) FirstFault() (at time.Duration, ok bool) {
+	return x.firstFault.at, x.firstFault.passed
+}
 
 // after returns n if the mark has been passed, and otherwise 0.
 func (m *mark) after(n uint64) uint64 {

@@ -167,6 +167,15 @@ func Drain() (dropped int64) {
 	return state.sink.drain()
 }
 
+// Discard is like [Drain], and prints nothing. No run may be in progress.
+func Discard() {
+	mutex.Lock()
+	defer mutex.Unlock()
+	if state.sink != nil {
+		state.sink.truncate(0)
+	}
+}
+
 // replace makes a file write where another one does. A file is a single pointer, so a goroutine that prints meanwhile sees
 // one of the two.
 //

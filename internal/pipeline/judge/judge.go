@@ -93,6 +93,9 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	case item.What == evidence.InvariantRuns:
 		return "the invariant " + item.Check + " has examined nothing. See whether the servers of its group have the type that " +
 			"it names, whether they send its type of message, as a pointer or not, and, if it has a function say, whether it calls that"
+	case item.IsBudget():
+		return "no run has the figure " + item.Check + ", so its budget was not tested. See whether scenarios.Budget lists it or " +
+			"the test measures it, whether clients record operations with Invoke, and for a recovery whether there are faults"
 	case item.What == evidence.Commits:
 		return text + "no client has committed a change. See whether they reach the database"
 	case item.What == evidence.Refused:

@@ -14,6 +14,10 @@ import (
 
 // reduceWithShorterBounds makes a plain plan small.
 func (sh *shrinker) reduceWithShorterBounds() {
+	if sh.keepsLoad() {
+		sh.reduceFaults()
+		return
+	}
 	sh.findShorterBounds()
 	sh.withShorterBound(sh.reseed)
 	sh.withShorterBound(sh.finish)

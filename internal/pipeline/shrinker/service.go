@@ -38,6 +38,10 @@ func (sh *shrinker) shrinkService(given *runner.Result) Shrunk {
 
 // reduceService makes the plain plan of a service small.
 func (sh *shrinker) reduceService() {
+	if sh.keepsLoad() {
+		sh.reduceFaults()
+		return
+	}
 	if !sh.skipsWaits { // as clients of the test's own don't
 		sh.findShorterBounds()
 	}

@@ -13,6 +13,7 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/watch/figures"
 	"seedbed.example/sim/history"
 )
 
@@ -176,8 +177,9 @@ func overloadLines(r *run) (lines []Line) {
 	return lines
 }
 
+// missedObjective reports whether the violation is a matter of quantities, as that of a budget is too.
 func (r *run) missedObjective() bool {
-	return r.violation != nil && r.violation.Checker == "objectives"
+	return r.violation != nil && (r.violation.Checker == "objectives" || r.violation.Checker == figures.Checker)
 }
 
 // unansweredLines has the last operations that have not succeeded.

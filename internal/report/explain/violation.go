@@ -53,7 +53,7 @@ const outputHeading = "Its last output:"
 // selfEvident are the names of checks that say by themselves what has gone wrong.
 var selfEvident = []string{
 	"linearizability", "isolation", "liveness", "durability", "invariant", "invariants", "objectives", "panic", "recovered panic",
-	"data race", "deadlock", "event limit",
+	"data race", "deadlock", "budget", "event limit",
 }
 
 // CheckTitle returns the words with which a report names a check that has failed, before a colon and its message. A bare

@@ -97,6 +97,14 @@ func (i Item) Ending() string {
 	return ending
 }
 
+// WithinBudget returns the [Item.What] for runs in which a figure was measured, and kept to its budget.
+func WithinBudget(figure string) string { return withinBudget + figure }
+
+const withinBudget = "runs kept to the budget of "
+
+// IsBudget reports whether the item counts such runs.
+func (i Item) IsBudget() bool { return strings.HasPrefix(i.What, withinBudget) }
+
 // reworded has what is printed for some values of [Item.What], which can't change because saved hunts have them.
 var reworded = map[string]string{
 	Answers:       "results of operations other than reads were checked",
@@ -151,7 +159,7 @@ func (i Item) String() string {
 	}
 	if i.Count == 1 {
 		what = cmp.Or(singular[i.What], what)
-		if strings.HasSuffix(what, unsimulated) {
+		if strings.HasSuffix(what, unsimulated) || i.IsBudget() {
 			what = strings.Replace(what, "runs", "run", 1)
 		}
 		what = strings.Replace(what, "runs idled", "run idled", 1)
@@ -161,7 +169,8 @@ func (i Item) String() string {
 	}
 	text := prose.Large(i.Count) + " " + what
 	switch {
-	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.What == CrashedCopies, i.What == FlippedCopies, i.IsTreatment():
+	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.What == CrashedCopies, i.What == FlippedCopies, i.IsTreatment(),
+		i.IsBudget():
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
