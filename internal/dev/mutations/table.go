@@ -358,4 +358,14 @@ var table = []mutation{
 		` || in.local() || !c.allowed.Loss {`, ` || in.local() {`,
 		[]tests{{"internal/teach/whatif", "SetupForbids"}},
 	},
+	{
+		"script-skips-a-step", "internal/conduct/script.go",
+		`if !s.mayRefuse {`, `if false {`,
+		[]tests{{"simtest", "CannotBeTaken"}},
+	},
+	{
+		"prelude-follows-the-seed", "internal/conduct/script.go",
+		`l.base = choice.Calm(0)`, `l.base = choice.Calm(0); defer w.SetChoices(w.Choices())`,
+		[]tests{{"simtest", "EndOfAScript"}},
+	},
 }

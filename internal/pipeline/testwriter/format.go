@@ -38,10 +38,9 @@ func (w *writer) format(d *draft) (test string, source []byte, err error) {
 	}
 	test = n.unique("Test " + strings.TrimSuffix(filepath.Base(w.Path), "_test.go"))
 
-	violation := w.Failure.Violations[0]
-	headline, _, _ := strings.Cut(violation.Message, "\n")
+	headline, _, _ := strings.Cut(d.violation.Message, "\n")
 	doc := comment(test + " plays a run that has failed with this violation:")
-	doc += "\n//\n" + strings.ReplaceAll(comment(violation.Checker+": "+headline), "// ", "//\t")
+	doc += "\n//\n" + strings.ReplaceAll(comment(d.violation.Checker+": "+headline), "// ", "//\t")
 	for _, text := range unplaced {
 		doc += "\n//\n" + comment(text)
 	}

@@ -97,6 +97,7 @@ type draft struct {
 	config     runner.Config
 	transcript *transcript // nil if the test has only a plan
 	details    []detail    // that it has
+	violation  checkers.Violation
 }
 
 // bestDraft returns the shortest test that it can find. If no script has the failure, that has the plan of the faults instead.
@@ -164,6 +165,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool) *draft {
 	if result.Verdict != checkers.Violated || result.Refusal() != "" || !result.Violations[0].SameKind(&w.Failure.Violations[0]) {
 		return nil
 	}
+	d.violation = result.Violations[0]
 	return d
 }
 
