@@ -156,7 +156,7 @@ func TestScriptTakesItsSteps(t *testing.T) {
 			return fmt.Sprint(gotBy(s, c), gotBy(s, b) == "", s.Has(notes), s.World().Now().Truncate(time.Second))
 		}, want: "soon latetrue true 1s"},
 		"earlier timers first": {script: func(s *sim.Script) any {
-			s.Fire(b, "late")
+			s.Fire(b, (*scribe).late)
 			return gotBy(s, b) + "," + gotBy(s, c)
 		}, want: "soon late,"},
 		"a message overtakes late timers": {script: func(s *sim.Script) any {
@@ -271,6 +271,9 @@ func TestScriptFailsAtAStepThatCannotBeTaken(t *testing.T) {
 		{step: func(s *sim.Script) { s.Drop(notes.Skip(3)) }, want: "no such message waits"},
 		{step: func(s *sim.Script) { s.Hold(sim.Selection{}) }, want: "no such message waits"},
 		{step: func(s *sim.Script) { held := s.Hold(notes); s.Deliver(held); s.Deliver(held) }, want: "the held note from a to b waits no longer"},
+		{step: func(s *sim.Script) { s.Hold(notes.Skip(2)); s.Deliver(notes.Skip(2)) }, want: "only the selection that Hold has returned"},
+		{step: func(s *sim.Script) { s.Among(a).Settle(); s.Deliver(notes) }, want: "an earlier step has lost one"},
+		{step: func(s *sim.Script) { s.Crash(b); s.Among().Until("pigs fly", never) }, want: "no timer left; b is down"},
 		{step: func(s *sim.Script) { s.Crash(b); s.Deliver(notes) }, want: "can't be delivered, since b is down"},
 		{step: func(s *sim.Script) { s.Fire(b, "lat") }, want: `b has not set a timer "lat": it has set \[soon, late\]`},
 		{step: func(s *sim.Script) { s.Crash(b); s.Crash(b) }, want: "b is down already"},
@@ -358,6 +361,46 @@ func TestSearchGoesOnFromTheEndOfAScript(t *testing.T) {
 	}
 	if len(states) != 1 || len(hashes) != 30 {
 		t.Errorf("30 seeds gave %d runs, after the states %v", len(hashes), states)
+	}
+}
+
+func TestFaultsCanComeBeforeTheMessagesThatAScriptHasLeft(t *testing.T) {
+	world := scribesWith(func(w *sim.World, s *scenarios.Setup) {
+		s.Script = func(s *sim.Script) { s.Deliver(sim.Sent[note](a, b)) }
+		w.AfterEach(func() {
+			restarted, ok := w.Node(b).(*scribe)
+			late := ok && len(w.Endings(b)) > 0 && len(w.Endings(a)) == 0 && slices.Contains(restarted.got, "&{2}")
+			w.Never("b gets the second note after a restart", late)
+		})
+	})
+	for seed := range uint64(500) {
+		r, err := scenarios.New("script", world).Run(t.Context(), scenarios.Config{Seed: seed, Parameters: map[string]string{"faults": "chaos"}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict == checkers.Violated {
+			return
+		}
+	}
+	t.Error("all runs hold")
+}
+
+func TestScriptGoesOnFromTheScriptOfItsSetup(t *testing.T) {
+	world := scribesWith(func(_ *sim.World, s *scenarios.Setup) {
+		s.Script = func(s *sim.Script) { s.Deliver(sim.Sent[note](a, b)) }
+	})
+	Play(t, world, func(s *sim.Script) {
+		s.Wait(time.Second)
+		s.Deliver(sim.Sent[note](a, b).Newest())
+		s.Expect("b has two notes", gotBy(s, b) == "&{1} &{3}")
+	})
+}
+
+func TestWrongScriptOfASetupIsNoFailureToSave(t *testing.T) {
+	world := scribesWith(func(_ *sim.World, s *scenarios.Setup) { s.Script = func(s *sim.Script) { s.Fire(a, "sooner") } })
+	_, err := scenarios.New("script", world).Run(t.Context(), scenarios.Config{})
+	if err == nil || !strings.Contains(err.Error(), "Setup.Script fails at play_test.go:") {
+		t.Error(err)
 	}
 }
 

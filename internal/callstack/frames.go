@@ -188,7 +188,7 @@ var functionNames sync.Map
 
 // FunctionName returns the name of a function or method, or of the one around a function literal. Saved steps have it, so
 // it leaves out all that depends on inlining.
-func FunctionName(f func()) string {
+func FunctionName(f any) string {
 	//seedbed:allow only the name at that address is used
 	code := reflect.ValueOf(f).Pointer()
 	if name, ok := functionNames.Load(code); ok { //seedbed:allow it only saves time

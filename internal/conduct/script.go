@@ -9,7 +9,6 @@ import (
 	"seedbed.example/internal/callstack"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 )
 
@@ -36,7 +35,8 @@ type Script struct {
 	play Play
 
 	mayRefuse bool
-	refusal   string // says which step the system has refused, and why
+	refusal   string   // says which step the system has refused, and why
+	lost      []*input // by its steps
 
 	// These are for the next step.
 	draws  []steplist.Draw
@@ -53,6 +53,13 @@ type endOfScript struct{}
 // PlayScript is [Log.Play] for a script. It returns the place and the reason if the system has refused a step, as the script
 // has allowed it to, and otherwise "".
 func (l *Log) PlayScript(play Play) (refusal string) {
+	s := l.runScript(play)
+	s.c.end()
+	return s.refusal
+}
+
+// runScript returns a script that has ended. Its conductor still holds the messages and timers.
+func (l *Log) runScript(play Play) *Script {
 	limits := play.Limits
 	if limits == nil {
 		everything := steplist.Freedoms{Loss: true, Duplicate: true, Delay: true, Pause: true, ClientPause: true, Crash: true, Kill: true}
@@ -61,14 +68,18 @@ func (l *Log) PlayScript(play Play) (refusal string) {
 	s := &Script{c: l.newConductor(*limits), play: play}
 	l.scripted, s.c.timersWait = true, play.Limits == nil
 	s.c.begin()
+	for _, in := range s.waiting() { // an earlier script may have left some
+		if play.Limits == nil && !in.local() {
+			in.latest = engine.Never
+		}
+	}
 	l.world.CatchPanic("the script", s.run)
 
 	// Unlike a list, a script loses only the messages that it says it loses.
 	for _, in := range s.waiting() {
 		in.optional = in.optional && in.latest < l.world.Now()
 	}
-	s.c.end()
-	return s.refusal
+	return s
 }
 
 func (s *Script) run() {
@@ -83,32 +94,6 @@ func (s *Script) run() {
 	if s.crash != nil {
 		s.cannot("the script ends before the step of %s that was to be interrupted", s.name(engine.NodeID(s.crash.Node)))
 	}
-}
-
-// A Prelude plays a script before the fault phase, and answers the choices of its world. Those that are made until the script
-// has ended are the same with each seed.
-type Prelude struct {
-	choice.Source
-	log         *Log
-	later       choice.Source
-	unsubscribe func()
-}
-
-// NewPrelude prepares a world that has been built, and has not run.
-func NewPrelude(w *engine.World) *Prelude {
-	l := newLog(w, new(steplist.List))
-	l.base = choice.Calm(0)
-	p := &Prelude{Source: l, log: l, later: w.Choices(), unsubscribe: l.subscribe()}
-	w.SetChoices(p)
-	return p
-}
-
-// Play is like [Log.PlayScript].
-func (p *Prelude) Play(play Play) (refusal string) {
-	refusal = p.log.PlayScript(play)
-	p.unsubscribe()
-	p.Source = p.later
-	return refusal
 }
 
 // World returns the world of the script.

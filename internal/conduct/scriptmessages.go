@@ -107,6 +107,12 @@ func (s *Script) require(m Selection) *input {
 	if m.skip > 0 {
 		text += fmt.Sprintf(" besides the %d that are skipped", m.skip)
 	}
+	fits := func(in *input) bool { return m.Fits(&in.packet) }
+	if slices.ContainsFunc(s.waiting(), func(in *input) bool { return in.held && fits(in) }) {
+		text += "; one is held, and only the selection that Hold has returned takes it"
+	} else if slices.ContainsFunc(s.lost, fits) {
+		text += "; an earlier step has lost one"
+	}
 	s.cannot("no such message waits: %s", text)
 	return nil
 }
@@ -184,6 +190,7 @@ func (s *Script) Drop(m Selection) { s.drop(s.require(m)) }
 func (s *Script) drop(in *input) {
 	step := s.c.deliveryOf(in)
 	step.Do = steplist.Drop
+	s.lost = append(s.lost, in)
 	find := func(*steplist.Step) *input { return in }
 	if !s.take(step, func(step *steplist.Step) { s.c.drop(s.c.backlog(in.packet.To), step, find) }) {
 		s.cannot("%s can't be lost: %s", s.describe(in), whyReliable(in))

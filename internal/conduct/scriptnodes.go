@@ -21,14 +21,14 @@ func (b *backlog) firstTimer(s *steplist.Step) (first *input) {
 	return first
 }
 
-// Due returns when [Script.Fire] would fire a timer, or [engine.Never].
-func (s *Script) Due(node engine.NodeID, timer string) time.Duration {
+// Due returns the timer that [Script.Fire] would fire, or nil, and when.
+func (s *Script) Due(node engine.NodeID, timer string) (*engine.Timer, time.Duration) {
 	b := s.c.backlog(node)
 	in := b.firstTimer(&steplist.Step{Do: steplist.Timer, Name: timer})
 	if in == nil {
-		return engine.Never
+		return nil, engine.Never
 	}
-	return max(in.earliest, b.actor.BusyUntil)
+	return in.timer, max(in.earliest, b.actor.BusyUntil)
 }
 
 // Fire is sim.Script.Fire.
@@ -149,13 +149,23 @@ func (s *Script) RunAmong(nodes []engine.NodeID, what string, done func() bool) 
 	began := w.Now()
 	for steps := 0; !done(); steps++ {
 		if steps == mostScriptSteps || w.Now()-began > s.play.Patience {
-			s.cannot("it has not happened in %d steps and %v that %s", steps, (w.Now() - began).Round(time.Millisecond), what)
+			s.cannot("it has not happened within %v that %s%s", (w.Now() - began).Round(time.Millisecond), what, s.whoIsDown(nodes))
 		}
 		s.enter()
 		if !s.deliverAmong(inside) && !s.fireAmong(inside) {
-			s.cannot("it never happens that %s, since these nodes have no message and no timer left", what)
+			s.cannot("it never happens that %s, since these nodes have no message and no timer left%s", what, s.whoIsDown(nodes))
 		}
 	}
+}
+
+// whoIsDown returns words that name the nodes of a side which are down, or "".
+func (s *Script) whoIsDown(nodes []engine.NodeID) (words string) {
+	for _, a := range s.c.world.Actors() {
+		if !a.Up && among(nodes)(a.ID()) {
+			words += "; " + a.Name + " is down"
+		}
+	}
+	return words
 }
 
 // Settle is sim.Side.Settle.

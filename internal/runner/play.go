@@ -2,6 +2,7 @@ package runner
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -48,15 +49,23 @@ func (r *run) prepareScripts() error {
 	return nil
 }
 
-// playPrelude plays [Setup.Script], and then starts the nodes that it has left down. It returns when the faults can begin.
-func (r *run) playPrelude() (origin time.Duration) {
-	w := r.world
-	r.endScript(r.prelude.Play(r.newPlay(r.setup.Script)))
-	w.RunFor(steplist.ShortestDowntime)
-	for _, a := range w.Actors() {
-		w.Restart(a.ID())
+// playPrelude plays [Setup.Script].
+func (r *run) playPrelude() {
+	var mostDelay time.Duration
+	if r.allowance().Allows(faults.Delay{}) && r.setup.MaxDelay == 0 {
+		mostDelay = r.ownSpan / 2
 	}
-	return w.Now().Truncate(time.Millisecond) + time.Millisecond
+	r.endScript(r.prelude.Play(r.newPlay(r.setup.Script), mostDelay))
+}
+
+// failureOfPrelude returns an error if [Setup.Script] has failed at one of its lines. No fault has caused that, so a search has
+// nothing to shrink and save.
+func (r *run) failureOfPrelude() error {
+	found := r.world.Violations()
+	if len(found) == 0 || found[0].Checker != "script" || r.config.Script != nil {
+		return nil
+	}
+	return fmt.Errorf("Setup.Script fails at %s\nTo see its steps, give the script to simtest.Play", found[0].Message)
 }
 
 // playScript plays [Config.Script].
@@ -97,6 +106,12 @@ func (r *run) endScript(refusal string) {
 				"because its function has not called Client.Each", w.Name(r.clients.ids[i]))
 		}
 	}
+}
+
+// HasPrelude reports whether the run has begun with a [Setup.Script].
+func (r *Result) HasPrelude() bool {
+	run, ok := runOf(r.World)
+	return ok && run.prelude != nil
 }
 
 // Refusal returns the line at which the system has refused a step of a script that allows that, and the reason; or "".

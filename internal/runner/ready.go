@@ -52,18 +52,19 @@ func (r *run) awaitReady() bool {
 	if !r.readiness.pending {
 		return true
 	}
-	var origin time.Duration
 	if r.setup.Script != nil {
-		origin = r.playPrelude()
+		r.playPrelude()
 	}
+	origin := w.Now()
 	if r.setup.Ready != nil {
 		if !r.awaitProbe() {
 			return false
 		}
 		// With a round origin, small changes of latencies don't move all faults against the timers of the service.
 		origin = w.Now().Truncate(time.Second) + time.Second
+		w.RunUntil(origin)
 	}
-	if !w.RunUntil(origin) || r.over() {
+	if r.over() {
 		return false
 	}
 	r.readiness.pending = false

@@ -364,7 +364,7 @@ var table = []mutation{
 		[]tests{{"simtest", "CannotBeTaken"}},
 	},
 	{
-		"prelude-follows-the-seed", "internal/conduct/script.go",
+		"prelude-follows-the-seed", "internal/conduct/prelude.go",
 		`l.base = choice.Calm(0)`, `l.base = choice.Calm(0); defer w.SetChoices(w.Choices())`,
 		[]tests{{"simtest", "EndOfAScript"}},
 	},

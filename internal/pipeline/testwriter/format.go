@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/format"
 	"maps"
-	"net/url"
 	"path"
 	"path/filepath"
 	"reflect"
@@ -38,9 +37,15 @@ func (w *writer) format(d *draft) (test string, source []byte, err error) {
 	}
 	test = n.unique("Test " + strings.TrimSuffix(filepath.Base(w.Path), "_test.go"))
 
-	headline, _, _ := strings.Cut(d.violation.Message, "\n")
+	headline, _, _ := strings.Cut(d.result.Violations[0].Message, "\n")
 	doc := comment(test + " plays a run that has failed with this violation:")
-	doc += "\n//\n" + strings.ReplaceAll(comment(d.violation.Checker+": "+headline), "// ", "//\t")
+	doc += "\n//\n" + strings.ReplaceAll(comment(d.result.Violations[0].Checker+": "+headline), "// ", "//\t")
+	if w.Failure.HasPrelude() {
+		doc += "\n//\n// The run begins with the Setup.Script of its world."
+	}
+	if d.transcript == nil {
+		doc += "\n//\n// It has no script of its own, and follows a plan of faults."
+	}
 	for _, text := range unplaced {
 		doc += "\n//\n" + comment(text)
 	}
@@ -60,10 +65,7 @@ func (w *writer) world(n *names) (preamble, fields string) {
 		return preamble, "Scenario: all[i],\n"
 	}
 
-	// The name of a function is its import path, in whose last element dots are escaped, then a dot and the rest.
-	directory, rest := path.Split(runtime.FuncForPC(reflect.ValueOf(w.World).Pointer()).Name())
-	escaped, identifier, _ := strings.Cut(rest, ".")
-	importPath, _ := url.PathUnescape(directory + escaped)
+	importPath, identifier := splitFunction(runtime.FuncForPC(reflect.ValueOf(w.World).Pointer()).Name())
 	name, ok := n.qualified(importPath, path.Base(importPath), identifier)
 	if ok {
 		return "", "World: " + name + ",\n"
@@ -111,7 +113,7 @@ func settings(n *names, config runner.Config) string {
 		fmt.Fprintf(&b, "Plan: `[\n%s\n\t\t]`,\n", strings.Join(entries, ",\n"))
 	}
 	if config.KeepLimits {
-		b.WriteString("KeepLimits: true,\n")
+		b.WriteString("KeepLimits: true, // only what the Setup allows\n")
 	}
 	return b.String()
 }
@@ -128,7 +130,7 @@ func (t *transcript) function() string {
 		}
 		fmt.Fprintf(&b, "%s := %s\n", strings.Join(variables, ", "), strings.Join(values, ", "))
 	}
-	b.WriteString("s.MayRefuse() // a fix may prevent any of the steps below, and go test -v says which\n\n")
+	b.WriteString("\n// A fix may prevent any step below. Afterwards, move this call down to the line that go test -v names.\ns.MayRefuse()\n\n")
 	for rest := t.lines; len(rest) > 0; {
 		times := 1
 		for times < len(rest) && rest[times] == rest[0] {
@@ -180,7 +182,7 @@ func neededText(needed explain.Needed) string {
 func comment(text string) string {
 	const width = 110
 	lines := []string{"//"}
-	for _, word := range strings.FieldsFunc(prose.Shorten(text), func(r rune) bool { return !unicode.IsPrint(r) || r == ' ' }) {
+	for _, word := range words(text) {
 		if len(lines[len(lines)-1])+len(word) > width {
 			lines = append(lines, "//")
 		}
@@ -189,11 +191,7 @@ func comment(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// briefComment is like comment for the end of a line.
-func briefComment(text string) string {
-	first, _, isCut := strings.Cut(comment(text), "\n")
-	if isCut {
-		return first + " ..."
-	}
-	return first
+// words splits a text of the user's system. It leaves out secrets, and all that a comment can't have.
+func words(text string) []string {
+	return strings.FieldsFunc(prose.Shorten(text), func(r rune) bool { return !unicode.IsPrint(r) || r == ' ' })
 }

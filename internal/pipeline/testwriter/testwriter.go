@@ -97,13 +97,13 @@ type draft struct {
 	config     runner.Config
 	transcript *transcript // nil if the test has only a plan
 	details    []detail    // that it has
-	violation  checkers.Violation
+	result     *runner.Result
 }
 
 // bestDraft returns the shortest test that it can find. If no script has the failure, that has the plan of the faults instead.
 func (w *writer) bestDraft() (*draft, error) {
 	for _, run := range []*runner.Result{w.Failure, w.Failure.Planned()} {
-		best := w.try(run, nil)
+		best := w.try(run, nil, false)
 		if best == nil {
 			continue
 		}
@@ -125,7 +125,7 @@ func (w *writer) shorten(run *runner.Result, best *draft) *draft {
 			for _, d := range part {
 				more[d] = true
 			}
-			shorter := w.try(run, more)
+			shorter := w.try(run, more, false)
 			if shorter != nil {
 				best, omitted = shorter, more
 			} else if len(part) > 1 {
@@ -133,11 +133,19 @@ func (w *writer) shorten(run *runner.Result, best *draft) *draft {
 			}
 		}
 	}
-	return best
+	if best.transcript == nil {
+		return best
+	}
+	recorded := w.try(run, omitted, true)
+	if recorded == nil { // it was interrupted, or the code is not deterministic
+		return best
+	}
+	recorded.transcript.annotate(recorded.result)
+	return recorded
 }
 
 // try makes the run of a draft, as simtest.Fixture would. It returns nil unless that has the failure.
-func (w *writer) try(run *runner.Result, omitted map[detail]bool) *draft {
+func (w *writer) try(run *runner.Result, omitted map[detail]bool, record bool) *draft {
 	d := new(draft)
 	has := func(x detail) bool {
 		if !omitted[x] {
@@ -146,6 +154,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool) *draft {
 		return !omitted[x]
 	}
 	d.config = configWith(run, has)
+	d.config.Record = record
 	ofConfig := len(d.details)
 	if run.Config.Steps != nil {
 		d.config.Plan = w.outline.withoutActions(d.config.Plan)
@@ -165,7 +174,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool) *draft {
 	if result.Verdict != checkers.Violated || result.Refusal() != "" || !result.Violations[0].SameKind(&w.Failure.Violations[0]) {
 		return nil
 	}
-	d.violation = result.Violations[0]
+	d.result = result
 	return d
 }
 

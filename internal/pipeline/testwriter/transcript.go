@@ -9,7 +9,6 @@ import (
 
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/internal/report/explain"
 	"seedbed.example/sim"
 )
 
@@ -22,6 +21,7 @@ type transcript struct {
 	script *sim.Script
 	has    func(detail) bool
 	lines  []string
+	lineOf map[int]int // the index of the line of each step, by its ID
 
 	remarks map[place][]string // those of the outline that have no line yet
 }
@@ -29,7 +29,7 @@ type transcript struct {
 func (w *writer) newTranscript(s *sim.Script, has func(detail) bool) *transcript {
 	return &transcript{
 		writer: w, outline: w.outline, names: newNames(w.pkg, w.ImportPath),
-		script: s, has: has, remarks: maps.Clone(w.outline.needs),
+		script: s, has: has, lineOf: make(map[int]int), remarks: maps.Clone(w.outline.needs),
 	}
 }
 
@@ -63,6 +63,7 @@ func (t *transcript) take(i int) {
 		t.answer(i)
 		t.interrupt(i + 1)
 		t.inner().SetNextID(step.ID)
+		t.lineOf[step.ID] = len(t.lines)
 	}
 	switch step.Do {
 	case steplist.Deliver:
@@ -80,15 +81,16 @@ func (t *transcript) take(i int) {
 	case steplist.Drop:
 		t.drop(step.Step)
 	case steplist.Timer:
-		begin(t.inner().Due(node, step.Name))
-		t.note("s.Fire(%s, %q)", t.node(step.Node), step.Name)
+		timer, due := t.inner().Due(node, step.Name)
+		begin(due)
+		t.note("s.Fire(%s, %s)", t.node(step.Node), t.timer(timer, step.Name))
 		s.Fire(node, step.Name)
 	case steplist.Operation:
 		for n, operation := range t.operations[step.ID] {
 			if n == 0 {
 				begin(0)
 			}
-			t.operate(operation, step.Event)
+			t.operate(operation)
 		}
 	case steplist.Crash:
 		begin(0)
@@ -154,24 +156,17 @@ func (t *transcript) interrupt(i int) {
 	call(sim.NodeID(crash.Node), string(crash.Within), crash.N)
 }
 
-// operate begins the operation of a step. Event is where the report tells it.
-func (t *transcript) operate(step steplist.Step, event uint64) {
+func (t *transcript) operate(step steplist.Step) {
 	client := sim.NodeID(step.Node)
 	inputs, ofStore := t.Failure.Inputs(step)
 	for _, in := range inputs {
 		t.note("s.Do(%s, %s)", t.node(step.Node), t.input(in))
 		t.script.Do(client, in)
 	}
-	if ofStore {
-		return
+	if !ofStore {
+		t.note("s.Begin(%s, %d)", t.node(step.Node), step.N)
+		t.script.Begin(client, step.N)
 	}
-	line := fmt.Sprintf("s.Begin(%s, %d)", t.node(step.Node), step.N)
-	i := slices.IndexFunc(t.explanation.Lines, func(l explain.Line) bool { return l.Event == event })
-	if i >= 0 {
-		line += " " + briefComment(t.explanation.Lines[i].Text)
-	}
-	t.note("%s", line)
-	t.script.Begin(client, step.N)
 }
 
 // dropLost loses messages after a step, as the failing run has. A script that did not would deliver them when it ends.
