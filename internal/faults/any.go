@@ -16,9 +16,9 @@ import (
 // those that profiles never draw, such as a latency of an hour.
 func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
-	later := []string{"clientpause", "clientcut", "clientcrash", "refuse"} // they would change the runs of saved hunts
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
-		if onlyReacts(k.ID) || slices.Contains(later, k.ID) {
+		namesClient := slices.ContainsFunc(k.Parameters, func(p Parameter) bool { return p.ID == "client" })
+		if onlyReacts(k.ID) || namesClient { // a shape need not have the names of its clients
 			return true
 		}
 		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them
@@ -42,8 +42,8 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 		fault := reflect.New(reflect.TypeOf(kind.sample)).Elem()
 		for i := range kind.Parameters {
 			p := &kind.Parameters[i]
-			isLater := p.ID == "clients" || p.ID == "lastWrite" || p.ID == "waits"
-			if !isLater { // as above
+			needsRun := p.ID == "clients" || p.ID == "lastWrite" || p.ID == "waits" // to know which values make sense
+			if !needsRun {
 				p.drawAny(d, fault.Field(p.field), s)
 			}
 		}
