@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/storage"
 )
 
@@ -21,7 +20,14 @@ func (d *Disk) Root() *Inode { return d.root }
 func (n *Inode) Entry(name string) *Inode { return n.entries[name] }
 
 // Names returns the names in a directory, sorted.
-func (n *Inode) Names() []string { return sorted.Keys(n.entries) }
+func (n *Inode) Names() []string {
+	var names []string
+	for name := range n.entries { //seedbed:allow the names are sorted below
+		names = append(names, name)
+	}
+	slices.Sort(names)
+	return names
+}
 
 // Parent returns the directory that contains a directory. That of the root is the
 // root.
