@@ -54,10 +54,6 @@ func (w *World) Pause(id NodeID) { w.engine().Pause(id) }
 // Resume ends a pause. The node then handles the events that have waited.
 func (w *World) Resume(id NodeID) { w.engine().Resume(id) }
 
-// Slow makes each event take the node perEvent of virtual time from now on. 0
-// restores its normal speed.
-func (w *World) Slow(id NodeID, perEvent time.Duration) { w.engine().Slow(id, perEvent) }
-
 // AdjustClock calls f to change a node's clock, and reschedules the node's
 // timers accordingly. Now is the current virtual time, or the time at which the
 // node will have finished the event that it is handling.

@@ -40,6 +40,7 @@ const (
 	// A message.
 	Sent      // Packet, ID. Value is the message before any damage. If it is taken, no delivery is queued: see [Packet]
 	Departed  // Packet. Its deliveries are queued
+	Crowding  // Packet. So many have never been in flight before, and they are more than crowd
 	Arriving  // Packet. It is due, and its receiver has power. If it is taken, the interceptor must drop or deliver it
 	Delivered // Packet, ID. It has left the inbox, if it had to wait there, and its handler comes next
 

@@ -47,6 +47,9 @@ func (r *run) evidence() evidence.Evidence {
 		isOfDisks := func(item evidence.Item) bool { return item.What == evidence.DamagedWrites }
 		all.Undrawn = r.undrawnFaults(host.Of(r.world).HasMachines() || slices.ContainsFunc(all.Items, isOfDisks))
 	}
+	for _, storm := range watch.Storms(w, r.config.Seed) {
+		all.AddSlowdown(storm)
+	}
 	all.ShortSpan = r.shortSpan()
 	all.LateWork = r.lateWorkEvidence()
 	injector := r.injector

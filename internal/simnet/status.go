@@ -62,3 +62,15 @@ func (n *Network) noteCut(h network.Handle, c network.Condition, begins bool) {
 		n.watcher(uint64(h), c.From, c.To, begins)
 	}
 }
+
+// Busiest returns the link that has carried the most messages of a kind, and their number.
+func (n *Network) Busiest(kind int) (from, to int, messages uint64) {
+	for _, links := range n.links {
+		for _, l := range links {
+			if l != nil && kind < len(l.flows) && l.flows[kind] != nil && l.flows[kind].count > messages {
+				from, to, messages = l.from, l.to, l.flows[kind].count
+			}
+		}
+	}
+	return from, to, messages
+}

@@ -10,7 +10,7 @@ import (
 // A Slowdown is something that makes runs take much more real time, and that the author of the test can change.
 type Slowdown struct {
 	Cause   string `json:"cause"`
-	Example string `json:"example,omitempty"` // such as a statement
+	Example string `json:"example,omitempty"` // such as a statement, in backquotes
 	Remedy  string `json:"remedy"`
 }
 
@@ -18,7 +18,7 @@ func (s Slowdown) String() string {
 	if s.Example == "" {
 		return s.Cause + ". " + s.Remedy
 	}
-	return s.Cause + ": `" + s.Example + "`. " + s.Remedy
+	return s.Cause + ": " + s.Example + ". " + s.Remedy
 }
 
 // AddSlowdown keeps one example of each cause. It changes no memory that a copy of e shares.
