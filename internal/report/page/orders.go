@@ -58,6 +58,7 @@ type drawing struct {
 	end         int64   // of the timeline
 	operations  []porcupine.Operation
 	annotations []porcupine.Annotation
+	unseen      map[*history.Operation]bool // see unseenTransactions
 }
 
 // newDrawing returns a drawing with the times of the history. Equal times are set a
@@ -86,6 +87,9 @@ func newDrawing(h *history.History, end time.Duration, name func(client int) str
 
 // write draws the operations and writes the page.
 func (d *drawing) write(out io.Writer, h *history.History, model models.Model) error {
+	if model.ID == "transactions" {
+		d.unseen = unseenTransactions(h.Operations())
+	}
 	d.clients(h.Operations())
 	m := model.Porcupine
 	m.DescribeState = func(state any) string { return html.EscapeString(redact.Text(model.Porcupine.DescribeState(state))) }
@@ -157,10 +161,10 @@ func (d *drawing) clients(operations []history.Operation) {
 const beforeAll = -1
 
 // isAnnotation reports whether an operation is drawn without being checked, because
-// it says nothing about the state: it failed, or is a read without an answer.
+// it says nothing about the state: it failed, or it has no answer and is a read or an unseen transaction.
 func (d *drawing) isAnnotation(op *history.Operation) bool {
 	in, ok := op.Input.(history.Input)
-	return op.Outcome == history.Failed || op.Outcome == history.Unknown && ok && in.F == history.Read
+	return op.Outcome == history.Failed || d.unseen[op] || op.Outcome == history.Unknown && ok && in.F == history.Read
 }
 
 // operation draws an operation, which Porcupine checks unless it is an annotation.

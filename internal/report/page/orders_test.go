@@ -120,6 +120,41 @@ func TestOperationWithoutAnswerLastsUntilTheEnd(t *testing.T) {
 	}
 }
 
+// Porcupine would try each subset of the transactions that nobody has seen, and give up before it has an order.
+func TestOrderLeavesOutTransactionsThatNobodyHasSeen(t *testing.T) {
+	const unseen = 60
+	h := new(history.History)
+	unanswered := func(client int, f history.Function, key, value string) {
+		in := history.Transaction(history.Step{F: f, Key: key, Value: value})
+		h.Return(h.Invoke(client, 10, in), 10, history.Unknown, nil)
+	}
+	answered := func(call, answer history.Step) {
+		h.Return(h.Invoke(1, 10, history.Transaction(call)), 10, history.OK, history.Answer(answer))
+	}
+	readOf := func(key string, list ...string) {
+		answered(history.Step{F: history.Read, Key: key}, history.Step{F: history.Read, Key: key, Value: history.List(list...), Found: true})
+	}
+	for i := range unseen {
+		unanswered(10+i, history.Append, "x", fmt.Sprint(i))
+	}
+	unanswered(2, history.Append, "x", "seen")
+	readOf("x", "seen")
+	unanswered(3, history.Write, "x", "hidden") // the next read shows it only by the lack of "seen"
+	last := history.Step{F: history.Append, Key: "x", Value: "last"}
+	answered(last, last)
+	readOf("x", "last")
+
+	model, _ := models.Find("transactions")
+	var text bytes.Buffer
+	if err := page.WriteOrders(&text, h, model); err != nil {
+		t.Fatal(err)
+	}
+	got := read(t, text.Bytes()).Partitions[0]
+	if want := h.Len() - unseen; len(got.History) != want || len(got.PartialLinearizations[0]) != want {
+		t.Errorf("%d operations are checked and %d are in order, want %d", len(got.History), len(got.PartialLinearizations[0]), want)
+	}
+}
+
 func TestHistoryWithoutTimesIsDrawnInOrder(t *testing.T) {
 	h := new(history.History)
 	for range 3 {
