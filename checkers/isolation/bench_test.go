@@ -154,7 +154,7 @@ func TestJudgeLongHistories(t *testing.T) {
 	}
 }
 
-// BenchmarkComponents compares the two ways to find out that a graph has no cycle: see docs/decisions/0019-isolation.md.
+// BenchmarkComponents compares the two ways to find out that a graph has no cycle: see docs/decisions/design.md.
 func BenchmarkComponents(b *testing.B) {
 	for _, transactions := range []int{200, 100_000} {
 		d := &database{clock: &clock{ctx: b.Context()}}

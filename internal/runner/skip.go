@@ -13,7 +13,7 @@ import (
 // freeze the machines, and let them run for a moment now and then. Leases expire and retries come due all the same.
 //
 // The test has not asked for those pauses, and they may break correct code. So skipping is a shortcut: a run that fails
-// after it is made again by a patient one, which waits. See docs/decisions/0031-skipping-time.md.
+// after it is made again by a patient one, which waits. See docs/decisions/search.md.
 
 const (
 	// Machines are frozen when they have had no event for quietTime, since a request that is under way would time out.

@@ -2,5 +2,5 @@
 //
 // A library that is preloaded into the server, in the directory shim, stops each backend when it would block. So only one runs at
 // a time, and only while the test waits in [Backend.Run]. The package knows nothing of worlds: package postgres is the
-// relay between them and a server. docs/decisions/0022-postgres.md gives the reasons.
+// relay between them and a server. docs/decisions/real-code.md gives the reasons.
 package pgserver
