@@ -18,11 +18,11 @@ import (
 // injected. [Scenario.Run] returns the verdict for one [Config], and may call Build
 // several times to reach it. [New] returns a scenario for a function that builds a world.
 type Scenario struct {
-	ID         string
-	Summary    string
-	Model      string            // the sequential model that its history is checked against, "" for none
-	Checkers   []string          // the checkers that judge it
-	Parameters []Parameter       // what can be set
+	ID         string            // the name by which commands and repro files refer to the scenario
+	Summary    string            // one line that describes the scenario
+	Model      string            // the sequential model that the history is checked against, "" for none
+	Checkers   []string          // the names of the checkers that judge a run
+	Parameters []Parameter       // the settings that a [Config] or a flag can change
 	Mistakes   []mistake.Mistake // the bugs that can be injected
 
 	// Build adds servers, and clients if it has its own, to an empty world.
@@ -100,16 +100,16 @@ func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 
 // A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.
 type Config struct {
-	Seed       uint64
-	Parameters map[string]string // by name; the others have their defaults
+	Seed       uint64            // decides the faults and all random choices, unless other fields give them
+	Parameters map[string]string // values by name; parameters that are left out have their defaults
 	Mistake    string            // ID of the injected bug, "" for none
-	Plan       faults.Plan       // nil: drawn from the seed by the profile that the parameter "faults" names
+	Plan       faults.Plan       // the faults; if nil, the profile in the parameter "faults" draws them
 	Choices    choice.Mode       // how choices are made; by default by the seed
 	Overrides  []choice.Override // answers to single choices, which replace those of Choices
 	Source     choice.Source     // replaces Choices for one run; no repro file can name it
-	Record     bool              // record a trace
+	Record     bool              // record a trace, for [sim.World.Trace]
 	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
-	EventLimit uint64            // 0: the engine's default
+	EventLimit uint64            // the number of events after which the run fails; default 20 million
 
 	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
 	// [Setup.Faults]. The command and package simtest set it.
@@ -125,20 +125,20 @@ func (c Config) inner() runner.Config {
 
 // A Result is the outcome of one run.
 type Result struct {
-	Scenario   string
-	Config     Config
-	Values     Values // every parameter
-	Plan       faults.Plan
-	Verdict    checkers.Verdict
-	Reason     string // why the verdict is unknown
-	Violations []checkers.Violation
-	Hash       sim.Hash
-	Counts     sim.Counts
-	Servers    int // number of servers
-	Operations int // in the history
-	Answered   int // operations whose outcome is known
-	Simulated  time.Duration
-	Injected   map[string]int // how often each kind of fault occurred; 0 for kinds that the profile might have drawn
-	World      *sim.World     // after the run: its trace, history and nodes
-	Model      models.Model   // that the history is checked against; the zero value if there is none
+	Scenario   string               // the ID of the scenario
+	Config     Config               // the description of the run
+	Values     Values               // the value of every parameter
+	Plan       faults.Plan          // the faults that were given or drawn
+	Verdict    checkers.Verdict     // holds, violated or unknown
+	Reason     string               // why the verdict is unknown
+	Violations []checkers.Violation // what is wrong, if the verdict is violated
+	Hash       sim.Hash             // the hash of all events, which identifies the run
+	Counts     sim.Counts           // the numbers of events and messages
+	Servers    int                  // the number of servers
+	Operations int                  // the number of operations in the history
+	Answered   int                  // the number of operations whose outcome is known
+	Simulated  time.Duration        // the virtual time that the run took
+	Injected   map[string]int       // how often each kind of fault occurred; 0 for kinds that the profile might have drawn
+	World      *sim.World           // the world after the run, with its trace, history and nodes
+	Model      models.Model         // the model that the history is checked against, or the zero value
 }

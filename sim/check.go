@@ -53,11 +53,11 @@ func (w *World) History() *history.History { return w.engine().History() }
 
 // A Violation is a failure detected during a run.
 type Violation struct {
-	Checker string        // what detected it, such as "always" or "panic"
+	Checker string        // what detected the violation, such as "always" or "panic"
 	Kind    string        // the property, if the checker checks several
-	About   string        // the name of what it is about, such as a key, or ""
+	About   string        // the name of what is affected, such as a key, or ""
 	Message string        // what is wrong
-	At      time.Duration // the virtual time at which it was detected
+	At      time.Duration // the virtual time at which the violation was detected
 }
 
 // Violate records a violation, which stops the run. Kind is the violated

@@ -17,19 +17,19 @@ type Command struct {
 	// Dir is the directory in which the go command runs, for example a checkout of another version. The default is
 	// the directory of the test.
 	Dir string
-	// Tags and LDFlags are the flags -tags and -ldflags of the go command.
+	// Tags and LDFlags are the flags -tags and -ldflags with which the go command builds Package.
 	Tags, LDFlags string
 
 	// Args are the arguments, without the name of the program.
 	Args []string
-	// Env is the environment, as "NAME=value". The program has nothing of the test's.
+	// Env is the environment, as "NAME=value". The program inherits no variables from the test.
 	Env []string
 	// Files are copied to the root directory of the machine's disk before the first start. Another command on the
 	// same machine replaces only those that differ from what was copied last.
 	Files fs.FS
 	// Stdin is what the program reads from its standard input after each start.
 	Stdin string
-	// Stdout receives what the program writes to its standard output. The trace has it too.
+	// Stdout, if it is not nil, receives the program's standard output. The trace has that output in any case.
 	Stdout io.Writer
 
 	// CGOEnabled is "0" to build the package without cgo, and "1" to build it with cgo. By default, a package that has

@@ -12,7 +12,7 @@ import (
 // A message between two versions is encoded by its sender's version, and decoded by the version that its receiver runs when
 // it arrives. Faults, reports and invariants see it as it was sent. An error of the codec is a violation.
 type Version struct {
-	New func() Node // is called at each start
+	New func() Node // returns a new node of this version, at each start
 
 	// Messages has a value of each type that this version or its clients receive. Without a codec, a message of another version
 	// is converted through JSON to the type with the same name. It arrives unchanged if its own type is in the list.

@@ -27,11 +27,10 @@ type Options struct {
 	// SEEDBED_SEED selects. The log says how many runs were ignored, and the test fails if all runs of a hunt were.
 	Ignore []string
 
-	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided", "exhaustive" or "sweep". With "" or "none",
-	// one seed after another runs with the faults of the Setup. Random and swarm draw the faults with a profile of
-	// their own, so they exclude the parameter "faults"; as SEEDBED_STRATEGY they replace that of Parameters.
-	// A sweep makes as many
-	// runs as it needs, whatever the number of seeds is, unless SEEDBED_SEEDS or SEEDBED_FOR limits them.
+	// Strategy chooses the runs: "random", "swarm", "any", "pct", "guided", "exhaustive" or "sweep". By default, or with
+	// "none", one seed after another runs with the faults of the Setup. Random and swarm have their own profile, so
+	// Parameters must not have "faults" then; if SEEDBED_STRATEGY selects them, that parameter is ignored. A sweep makes as
+	// many runs as it needs, whatever the number of seeds is, unless SEEDBED_SEEDS or SEEDBED_FOR limits them.
 	//
 	// The runs of pct, guided, exhaustive and sweep depend on earlier ones. So SEEDBED_SEED can't select one, and a
 	// fleet can't share them, unless SEEDBED_STRATEGY names another strategy or none.

@@ -34,27 +34,26 @@ func Play(t *testing.T, world World, script func(s *sim.Script)) {
 
 // A Fixture has the world of a script, and the settings of its run. The tests that Seedbed writes for failures have one.
 type Fixture struct {
-	// Set one of World, Scenario and Test.
-	World    World
+	// World builds the world in which the script is played. Set exactly one of World, Scenario and Test.
+	World World
+	// Scenario is the scenario in whose world the script is played, in place of World.
 	Scenario *scenarios.Scenario
 
-	// Test is a test that passes the world to [Run], for a world that has no name of its own. The test is called, and its calls of
-	// Run do nothing, except that one plays the script. That is the call in Subtest, which is a name such as "raft/three", after
-	// as many earlier ones as Call says.
+	// Test is a test that passes its world to [Run]. Set it in place of World if that world has no name of its own. The test is
+	// called, and its calls of Run do nothing, except for the one that Subtest and Call select, which plays the script.
 	Test    func(t *testing.T)
-	Subtest string
-	Call    int
+	Subtest string // the subtest of Test that calls Run, such as "raft/three"; by default Test itself
+	Call    int    // how many calls of Run in Subtest come before the one that plays the script
 
 	Mistake    string            // the bug that is injected into a Scenario, or ""
-	Parameters map[string]string // as in [Options], or those of a Scenario
+	Parameters map[string]string // values as in [Options.Parameters], or the parameters of a Scenario
 	Plan       string            // faults besides those of the script, such as of clocks and disks, in the JSON of a plan file
 
 	// Choices says how the random choices outside the steps of the script are made, such as those of [sim.Choose] and of
-	// Client.Rand. It is the text of a [choice.Mode]. The default is "calm 0", and the mode "seed" uses Seed. Overrides replace
-	// single answers.
+	// Client.Rand. It is the text of a [choice.Mode]. The default is "calm 0".
 	Choices   string
-	Seed      uint64
-	Overrides []choice.Override
+	Seed      uint64            // makes the choices if Choices is "seed"
+	Overrides []choice.Override // answers to single choices, which replace those of Choices
 
 	// KeepLimits confines the script to the runs that a search could make. A timer or a message that must not wait any longer
 	// is then handled, although the script has no step for it. A fault that the Setup rules out can't be taken.
