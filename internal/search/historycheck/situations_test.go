@@ -110,7 +110,7 @@ func (s *situation) judge(t *testing.T) (Judgement, error) {
 }
 
 func TestSituationsOfJepsenAndMaelstrom(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/reference/checks.md")
+	manual, err := os.ReadFile("../../../checkers/DIFFERENCES.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func TestSituationsOfJepsenAndMaelstrom(t *testing.T) {
 				t.Errorf("%s: want one of the sources %q, and a reason only for another verdict", s.title, sources)
 			}
 			if !strings.Contains(string(manual), "| "+s.why) {
-				t.Errorf("%s: the table of differences in docs/reference/checks.md has no row %q", s.title, s.why)
+				t.Errorf("%s: the table of differences in checkers/DIFFERENCES.md has no row %q", s.title, s.why)
 			}
 			count[s.source]++
 			if got == s.theirs {
