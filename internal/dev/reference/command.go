@@ -90,7 +90,7 @@ func commands() (string, error) {
 	return commandsBelow(nil, help)
 }
 
-// commandsBelow returns a section for each command that a help text lists, followed by the sections of its subcommands.
+// commandsBelow returns an item for each command that a help text lists, followed by the items of its subcommands.
 func commandsBelow(parent []string, parentHelp string) (string, error) {
 	var b strings.Builder
 	for _, sub := range commandsOf(parentHelp) {
@@ -121,41 +121,37 @@ func commandsBelow(parent []string, parentHelp string) (string, error) {
 	return b.String(), nil
 }
 
-// pagesOfCommands has a link for each command about which the manual says more.
+// pagesOfCommands has the page for each command about which the manual says more.
 var pagesOfCommands = map[string]string{
-	"cache":          "[The cache](install.md#the-cache)",
-	"check":          "[Histories from other tools](checks.md#histories-from-other-tools)",
-	"compare":        "[Comparisons](../course/services.md)",
-	"completion":     "[Shell completion](install.md#shell-completion)",
-	"findings":       "[Fleets](fleet.md#how-failures-are-grouped)",
-	"hunt":           "[The search](search.md#hunts)",
-	"learn":          "[The lessons](../course/README.md#the-lessons)",
-	"learn archive":  "[Preparation](../course/README.md#preparation)",
-	"learn grade":    "[Grading](../course/README.md#grading)",
-	"learn prepare":  "[Preparation](../course/README.md#preparation)",
-	"maelstrom test": "[Maelstrom](../course/maelstrom.md)",
-	"replay":         "[Results of a replay](repro-files.md#results-of-a-replay)",
-	"serve":          "[The playground](../course/playground.md)",
-	"test":           "[Searching Go tests](gotests.md#running-a-search)",
-	"vet":            "[Determinism](nodes.md#determinism)",
-	"work":           "[Fleets](fleet.md)",
+	"cache":          "install.md#the-cache",
+	"check":          "checks.md#histories-from-other-tools",
+	"compare":        "../course/services.md",
+	"completion":     "install.md#shell-completion",
+	"findings":       "fleet.md#how-failures-are-grouped",
+	"hunt":           "search.md#hunts",
+	"learn":          "../course/README.md#the-lessons",
+	"learn archive":  "../course/README.md#preparation",
+	"learn grade":    "../course/README.md#grading",
+	"learn prepare":  "../course/README.md#preparation",
+	"maelstrom test": "../course/maelstrom.md",
+	"replay":         "repro-files.md#results-of-a-replay",
+	"serve":          "../course/playground.md",
+	"test":           "gotests.md#running-a-search",
+	"vet":            "nodes.md#determinism",
+	"work":           "fleet.md",
 }
 
+// describeCommand returns an item of the list of commands.
 func describeCommand(name, purpose, help string) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n## seedbed %s\n", name)
-	usage := strings.TrimSuffix(helpLines(help, "Usage")[0][0], " [flags]")
-	if usage != "seedbed "+name { // without arguments, it would only repeat the heading
-		fmt.Fprintf(&b, "\n    %s\n", usage)
+	usage := code(strings.TrimSuffix(helpLines(help, "Usage")[0][0], " [flags]"))
+	if page, ok := pagesOfCommands[name]; ok {
+		usage = "[" + usage + "](" + page + ")"
 	}
-	fmt.Fprintf(&b, "\n%s%s.", strings.ToUpper(purpose[:1]), plain(purpose[1:]))
-	if link, ok := pagesOfCommands[name]; ok {
-		fmt.Fprintf(&b, " See %s.", link)
-	}
-	b.WriteString("\n")
+	fmt.Fprintf(&b, "- %s: %s.\n", usage, plain(purpose))
 	flags := flagsOf(help)
 	if len(flags) > 0 {
-		fmt.Fprintf(&b, "\nFlags: %s.\n", strings.Join(flags, ", "))
+		fmt.Fprintf(&b, "  Flags: %s.\n", strings.Join(flags, ", "))
 	}
 	return b.String()
 }
@@ -173,18 +169,25 @@ func comparisons(help string) (string, error) {
 	}
 	slices.Sort(flags)
 	flags = slices.Compact(flags)
-	return fmt.Sprintf("\nComparisons: %s.\n\nFlags of some or all: %s.\n", strings.Join(names, ", "), strings.Join(flags, ", ")), nil
+	return fmt.Sprintf("  Comparisons: %s.\n  Flags of some or all: %s.\n", strings.Join(names, ", "), strings.Join(flags, ", ")), nil
+}
+
+// An entry is an item of a section of the list command.
+type entry struct{ ID, Summary string }
+
+func entriesOf(section string) (entries []entry, err error) {
+	output, err := seedbed("list", section, "--format", "json")
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal([]byte(output), &entries)
+	return entries, err
 }
 
 // listed returns a function that makes the table of a section of the list command.
 func listed(section string) func() (string, error) {
 	return func() (string, error) {
-		output, err := seedbed("list", section, "--format", "json")
-		if err != nil {
-			return "", err
-		}
-		var entries []struct{ ID, Summary string }
-		err = json.Unmarshal([]byte(output), &entries)
+		entries, err := entriesOf(section)
 		rows := table{{"name", "meaning"}}
 		for _, e := range entries {
 			rows = append(rows, []string{code(e.ID), plain(e.Summary)})
@@ -193,36 +196,16 @@ func listed(section string) func() (string, error) {
 	}
 }
 
-// modelsWithoutWorkloads leaves out the models that the table of workloads in checks.md describes.
-func modelsWithoutWorkloads() (string, error) {
-	checks, err := os.ReadFile(directory + "checks.md")
-	if err != nil {
-		return "", err
+// namesOnly is like [listed], but leaves the meanings to the list command.
+func namesOnly(section string) func() (string, error) {
+	return func() (string, error) {
+		entries, err := entriesOf(section)
+		var names []string
+		for _, e := range entries {
+			names = append(names, code(e.ID))
+		}
+		return strings.Join(names, ", "), err
 	}
-	_, section, _ := strings.Cut(string(checks), "\n## Workloads")
-	section, _, _ = strings.Cut(section, "\n#")
-	namesOfRow := regexp.MustCompile("(?m)^\\| (`.*?`) \\|")
-	described := strings.Join(namesOfRow.FindAllString(section, -1), "")
-
-	models, err := listed("models")()
-	rows := slices.DeleteFunc(slices.Collect(strings.Lines(models)), func(row string) bool {
-		name := namesOfRow.FindStringSubmatch(row)
-		return name != nil && strings.Contains(described, name[1])
-	})
-	return strings.Join(rows, ""), err
-}
-
-// checkersWithoutModels leaves out the checkers that have the same row in the list of models.
-func checkersWithoutModels() (string, error) {
-	checkers, err := listed("checkers")()
-	if err != nil {
-		return "", err
-	}
-	models, err := listed("models")()
-	rows := slices.DeleteFunc(slices.Collect(strings.Lines(checkers)), func(row string) bool {
-		return strings.HasPrefix(row, "| `") && strings.Contains(models, row)
-	})
-	return strings.Join(rows, ""), err
 }
 
 // kindsOfFault names the fields of each kind. The list command has their meanings and ranges.

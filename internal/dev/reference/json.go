@@ -64,7 +64,7 @@ func (s *source) jsonOutput() (string, error) {
 	for len(c.pending) > 0 {
 		name := c.pending[0]
 		c.pending = c.pending[1:]
-		tables[name] = append(table{{"field", "type", "meaning"}}, c.fields(c.objects[name], false)...)
+		tables[name] = c.fields(c.objects[name], false)
 		for _, row := range tables[name] {
 			field := strings.Trim(row[0], "`")
 			row[2] = cmp.Or(meanings[name+"."+field], row[2], meanings[field])
@@ -132,7 +132,7 @@ func (c *schema) describe(t types.Type) string {
 	return "any"
 }
 
-// link returns a link to the table of a struct type.
+// link returns a link to the section of a struct type.
 func (c *schema) link(t *types.Named) string {
 	name := strings.TrimSuffix(t.Obj().Name(), "Object")
 	p := t.Obj().Pkg().Name()

@@ -18,15 +18,15 @@ const (
 // An object is a JSON object as the page shows it.
 type object struct {
 	name     string
-	own      table  // its fields, without a header and without those of the embedded object
+	own      table  // its fields, without those of the embedded object
 	embedded string // the name of an object whose fields it has too, if any
 }
 
 // newObject takes another object for embedded if the table of this one ends with all of its fields.
 func newObject(name string, tables map[string]table) object {
-	fields := tables[name][1:]
+	fields := tables[name]
 	for _, other := range slices.Sorted(maps.Keys(tables)) {
-		embedded := tables[other][1:]
+		embedded := tables[other]
 		own := len(fields) - len(embedded)
 		if own > 0 && reflect.DeepEqual(fields[own:], embedded) {
 			return object{name: name, own: fields[:own], embedded: other}
@@ -67,12 +67,12 @@ func describeObjects(tables map[string]table) string {
 		objects = append(objects, newObject(name, tables))
 	}
 	shared := sharedFields(objects)
-	rows := table{{"field", "type", "meaning"}}
+	var rows table
 	for _, name := range slices.Sorted(maps.Keys(shared)) {
 		rows = append(rows, []string{name, shared[name].kind, shared[name].meaning})
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n## Shared fields\n\n%v", rows)
+	fmt.Fprintf(&b, "\n## Shared fields\n\n%s", listFields(rows))
 	for _, o := range objects {
 		b.WriteString(o.describe(shared))
 	}
@@ -80,7 +80,7 @@ func describeObjects(tables map[string]table) string {
 }
 
 func (o object) describe(shared map[string]jsonField) string {
-	rows := table{{"field", "type", "meaning"}}
+	var rows table
 	var names []string
 	for _, row := range o.own {
 		field, optional := fieldOfRow(row)
@@ -95,14 +95,23 @@ func (o object) describe(shared map[string]jsonField) string {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n## %s object\n", o.name)
-	if len(rows) > 1 {
-		fmt.Fprintf(&b, "\n%v", rows)
+	if len(rows) > 0 {
+		fmt.Fprintf(&b, "\n%s", listFields(rows))
 	}
 	if len(names) > 0 {
 		fmt.Fprintf(&b, "\n%s%s.\n", sharedLabel, strings.Join(names, ", "))
 	}
 	if o.embedded != "" {
 		fmt.Fprintf(&b, "\n%s%s.\n", alsoHas, linkToObject(o.embedded))
+	}
+	return b.String()
+}
+
+// listFields returns a list with the name, the type and the meaning of each field.
+func listFields(rows table) string {
+	var b strings.Builder
+	for _, row := range rows {
+		fmt.Fprintf(&b, "- %s (%s): %s\n", row[0], row[1], strings.Join(strings.Fields(row[2]), " "))
 	}
 	return b.String()
 }

@@ -9,14 +9,14 @@ import (
 	"seedbed.example/internal/dev/compatibility"
 )
 
-// The tables of JSON are generated from the types that the commands print, so they also have the fields that only rare
+// The lists of JSON fields are generated from the types that the commands print, so they also have the fields that only rare
 // runs bring out. The facts name paths and no types, which may be renamed.
 func TestDeclaredJSONFieldsRemain(t *testing.T) {
 	_, text, _ := strings.Cut(read(t, directory+"json.md"), "<!-- generated: json -->")
 	text, _, _ = strings.Cut(text, "<!-- end -->")
 	sections := strings.Split(strings.ReplaceAll(text, "`", ""), "\n## ")
 	walk := schemaWalk{objects: make(map[string]string), shared: make(map[string]string)}
-	for _, row := range rowsOf(sections[1]) {
+	for _, row := range itemsOf(sections[1]) {
 		walk.shared[row[0]] = row[1]
 	}
 	for _, section := range sections[2:] {
@@ -44,7 +44,15 @@ func rowsOf(text string) (rows table) {
 	return rows[1:]
 }
 
-// A schemaWalk follows the links between the tables of objects.
+// itemsOf returns the name and the type of each field in a list of [listFields].
+func itemsOf(text string) (fields table) {
+	for _, match := range regexp.MustCompile(`(?m)^- (\S+) \((.*?)\): `).FindAllStringSubmatch(text, -1) {
+		fields = append(fields, match[1:])
+	}
+	return fields
+}
+
+// A schemaWalk follows the links between the sections of objects.
 type schemaWalk struct {
 	objects map[string]string // the section of each, by its name
 	shared  map[string]string // the type of each shared field
@@ -56,7 +64,7 @@ var objectLink = regexp.MustCompile(`^\[(.*)]\(#.*-object\)$`)
 // fieldsOf returns the fields of an object and their types, including the shared and the embedded ones.
 func (w *schemaWalk) fieldsOf(object string) table {
 	own, link, embeds := strings.Cut(w.objects[object], alsoHas+"[")
-	fields := rowsOf(own)
+	fields := itemsOf(own)
 	if _, list, ok := strings.Cut(own, sharedLabel); ok {
 		for entry := range strings.SplitSeq(strings.TrimRight(list, ".\n"), ", ") {
 			name, optional := strings.CutSuffix(entry, optionalMark)
