@@ -95,5 +95,8 @@ func World(w *sim.World, flaws Flaws) scenarios.Setup {
 		}},
 		Check:   scenarios.Linearizable(w, Model),
 		Without: []string{"bitrot", "unreadable", "misdirect"}, // the store cannot repair synced data
+
+		// Without pre-votes, a server that can send but not hear deposes each new leader.
+		RestDown: true,
 	}
 }
