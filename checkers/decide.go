@@ -20,6 +20,9 @@ func (s *search) decide(operations []porcupine.Operation, steps int) (failure, p
 	found := s.check(operations, steps)
 	switch found.result {
 	case porcupine.Illegal:
+		if found.stale != nil {
+			return s.upToStale(operations, *found.stale, steps), porcupine.Illegal
+		}
 		if found.steps == 0 {
 			f := s.firstConflict(operations)
 			if s.ctx.Err() != nil && len(f.operations) > longestLateFailure {
@@ -33,6 +36,24 @@ func (s *search) decide(operations []porcupine.Operation, steps int) (failure, p
 	default:
 		return failure{}, porcupine.Ok
 	}
+}
+
+// upToStale returns the failure of a stale answer, or an earlier one if a number of steps suffice to find that.
+func (s *search) upToStale(operations []porcupine.Operation, stale staleAnswer, steps int) failure {
+	at := operations[stale.observer].Return
+	earlier := until(operations, at-1)
+	if s.check(earlier, steps).result == porcupine.Illegal {
+		f, result := s.decide(earlier, steps)
+		if result == porcupine.Illegal {
+			return f
+		}
+	}
+	all, _, _ := accessesOf(operations)
+	few := stale.alone(all, operations)
+	if few == nil {
+		few = operations
+	}
+	return failure{few, at - 1, len(few)}
 }
 
 // longestLateFailure is the most operations that are still minimized to a counterexample when the time is over.

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"seedbed.example/models"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 )
@@ -124,18 +125,25 @@ func withEmptyRead(h *history.History) *history.Operation {
 	}
 }
 
+// plainKV is a model for which there is only the general search.
+func plainKV() models.Model {
+	model := kv()
+	model.ID = "plain"
+	return model
+}
+
 func TestHardFailureIsBlamedOnItsWrongAnswer(t *testing.T) {
 	for _, seed := range []choice.Seed{4, 10} {
 		h := crowded(seed, 400)
 		wrong := withEmptyRead(h)
 		all := h.Operations()
-		s := newSearch(unlimited(t.Context()), kv())
+		s := newSearch(unlimited(t.Context()), plainKV())
 		f, _ := s.decideAll(all, byKey(all), 1<<20)
-		_, _, found := newMinimizer(t.Context(), kv(), 1).firstFailure(*f)
+		_, _, found := newMinimizer(t.Context(), plainKV(), 1).firstFailure(*f)
 		if found {
 			t.Errorf("seed %d: the usual steps are enough, so this is no hard failure", seed)
 		}
-		c := minimize(t.Context(), kv(), *f, all)
+		c := minimize(t.Context(), plainKV(), *f, all)
 		if c.Unexplained.Invoked != wrong.Invoked {
 			t.Errorf("seed %d: the read of event %d is wrong, but the counterexample is: %v", seed, wrong.Invoked, c)
 		}

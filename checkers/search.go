@@ -130,6 +130,8 @@ type searchResult struct {
 	result  porcupine.CheckResult
 	steps   int   // steps taken
 	reached int64 // everything that returned before this call is linearizable
+
+	stale *staleAnswer // that shows a violation, which need not be the first; or nil
 }
 
 // check decides whether operations on one key are linearizable, within a number
@@ -150,12 +152,35 @@ func (s *search) check(operations []porcupine.Operation, steps int) searchResult
 			return searchResult{result: result}
 		}
 	}
+	if found := s.checkRegister(operations, steps); found.result != porcupine.Unknown {
+		return found
+	}
 	rest, equivalent := withoutUnobserved(operations, s.allowance)
 	found := s.checkAll(rest, steps)
 	if found.result == porcupine.Illegal && !equivalent {
 		return s.checkAll(operations, steps)
 	}
 	return found
+}
+
+// checkRegister is check for a register on which values repeat. It looks first for what two operations prove.
+func (s *search) checkRegister(operations []porcupine.Operation, steps int) searchResult {
+	undecided := searchResult{result: porcupine.Unknown}
+	if z, ok := s.direct.(*zones); !ok || z.separator != "" {
+		return undecided
+	}
+	all, values, ok := accessesOf(operations)
+	if !ok {
+		return undecided
+	}
+	if stale, found := findStale(all, values); found {
+		return searchResult{result: porcupine.Illegal, steps: len(all), stale: &stale}
+	}
+	sweep := newSweep(all)
+	if sweep == nil {
+		return undecided
+	}
+	return sweep.decide(steps, s.allowance)
 }
 
 // pass counts the work of looking at each operation once.
@@ -182,7 +207,7 @@ func (s *search) checkAll(operations []porcupine.Operation, steps int) searchRes
 	} else if s.exhausted {
 		result = porcupine.Unknown
 	}
-	return searchResult{result, s.taken, s.reached}
+	return searchResult{result: result, steps: s.taken, reached: s.reached}
 }
 
 // never is the return time of an operation of unknown outcome.

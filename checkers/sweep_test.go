@@ -1,0 +1,116 @@
+package checkers
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/anishathalye/porcupine"
+
+	"seedbed.example/sim/choice"
+	"seedbed.example/sim/history"
+)
+
+// classic returns a history of one register with few values, as Jepsen's classic workload has. An operation that times out
+// takes effect at once, much later or never. Some answers are made up.
+func classic(seed choice.Seed, operations, clients, values int, unknown, wrong choice.Rate) *history.History {
+	draw := choice.NewStream(seed, "test", "classic")
+	value := func() string { return fmt.Sprint(draw.N(uint64(values))) }
+	h, store := new(history.History), make(map[string]history.Output)
+	ids, answers := make(map[int]history.ID), make(map[int]history.Output)
+	var late []history.Input
+	for now := time.Duration(0); h.Len() < operations || len(ids) > 0; now++ {
+		if len(late) > 0 && draw.N(40) == 0 {
+			apply(store, late[0])
+			late = late[1:]
+		}
+		client := 1 + int(draw.N(uint64(clients)))
+		id, busy := ids[client]
+		out, answered := answers[client]
+		switch {
+		case !busy && h.Len() < operations:
+			in := []history.Input{{F: history.Read}, {F: history.Write, Value: value()}, {F: history.CAS, Old: value(), Value: value()}}[draw.N(3)]
+			if seed%4 == 0 && draw.N(10) == 0 {
+				in = history.Input{F: history.Delete}
+			}
+			ids[client] = h.Invoke(client, now, in)
+		case !busy:
+		case !answered && draw.Occurs(unknown):
+			in := input(&h.Operations()[id])
+			switch draw.N(3) {
+			case 0:
+				apply(store, in)
+			case 1:
+				late = append(late, in)
+			}
+			h.Return(id, now, history.Unknown, nil)
+			delete(ids, client)
+		case !answered:
+			answers[client] = apply(store, input(&h.Operations()[id]))
+		default:
+			if f := input(&h.Operations()[id]).F; f == history.Read && draw.Occurs(wrong) {
+				out = []history.Output{{}, {Value: value(), Found: true}, {Value: value(), Found: true}}[draw.N(3)]
+			} else if f == history.CAS && draw.Occurs(wrong) {
+				out.Applied = !out.Applied
+			}
+			h.Return(id, now, history.OK, out)
+			delete(ids, client)
+			delete(answers, client)
+		}
+	}
+	return h
+}
+
+func TestChecksOfRepeatedValuesMatchPorcupine(t *testing.T) {
+	count := make(map[string]int)
+	for seed := range choice.Seed(3000) {
+		h := classic(seed, 10+int(seed%31), 2+int(seed%5), 2+int(seed%3), choice.Rate(seed%7)*5*choice.Percent, 8*choice.Percent)
+		var operations []porcupine.Operation
+		for _, key := range byKey(h.Operations()) {
+			for _, i := range key {
+				operations = append(operations, converted(&h.Operations()[i]))
+			}
+		}
+		want, verdict := porcupine.Illegal, Violated
+		if porcupine.CheckOperations(kv().Porcupine, operations) {
+			want, verdict = porcupine.Ok, Holds
+		}
+		count[string(want)]++
+
+		all, values, _ := accessesOf(operations)
+		if _, found := findStale(all, values); found {
+			count["stale"]++
+			if want == porcupine.Ok {
+				t.Fatalf("seed %d: two operations prove a violation of a linearizable history\n%s", seed, show(h))
+			}
+		}
+		if got := newSweep(all).decide(1<<24, unlimited(t.Context())).result; got != want {
+			t.Fatalf("seed %d: the sweep says %v, want %v\n%s", seed, got, want, show(h))
+		}
+		result := Linearizable(t.Context(), h, kv(), 0)
+		if result.Verdict != verdict {
+			t.Fatalf("seed %d: %v, want %v\n%s", seed, result, verdict, show(h))
+		}
+		if c := result.Counterexample; c != nil && porcupine.CheckOperations(kv().Porcupine, forPorcupine(c.Operations)) {
+			t.Fatalf("seed %d: the counterexample is linearizable: %v", seed, c)
+		}
+	}
+	if count["Ok"] < 500 || count["stale"] < 500 || count["Illegal"] < count["stale"]+100 {
+		t.Errorf("got %v, want many of each verdict, and violations that only a search finds", count)
+	}
+}
+
+func TestLongHistoriesWithRepeatedValuesAndTimeoutsTakeFewSteps(t *testing.T) {
+	const operations = 3000
+	for seed := choice.Seed(1); seed <= 3; seed++ {
+		h := classic(seed, operations, 5, 5, 5*choice.Percent, 0)
+		if result := LinearizableInSteps(t.Context(), h, kv(), 200*operations); result.Verdict != Holds {
+			t.Errorf("seed %d: %v, want linearizable", seed, result)
+		}
+		wrong := withEmptyRead(h)
+		c := LinearizableInSteps(t.Context(), h, kv(), 10*operations).Counterexample
+		if c == nil || c.Unexplained.Invoked != wrong.Invoked || len(c.Operations) != 2 {
+			t.Errorf("seed %d: the counterexample is %v, want the read of event %d and a write", seed, c, wrong.Invoked)
+		}
+	}
+}
