@@ -17,7 +17,7 @@ func NewRecording(names Names) *Recording {
 		Drawn: make(map[int]bool), Summarized: make(map[int]bool), States: make(map[int]*Value), Notes: make(map[uint64]string),
 		Values: make(map[uint64]*Value), Kinds: make(map[uint64]string), Stacks: make(map[uint64][]Call),
 		reader: reader{
-			names: names, types: make(map[reflect.Type]*typeInfo), nodes: make(map[pointer]uint64),
+			names: names, types: make(map[reflect.Type]*typeInfo), latest: make(map[reflect.Type]*Value), nodes: make(map[pointer]uint64),
 			objectsOf: make(map[uint64]objects),
 		},
 		names: names,

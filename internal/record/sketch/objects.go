@@ -12,6 +12,8 @@ type object struct {
 	cost  int    // how many values that took
 	whole bool   // nothing in it was left unread
 	key   string // of a linked object, in the table of its type
+
+	entries []mapEntry // see sameEntries
 }
 
 type objects map[pointer]*object
@@ -35,7 +37,7 @@ func (r *reader) meet(v reflect.Value) (o *object, before bool) {
 	o = new(object)
 	former := r.former[p]
 	if former != nil {
-		o.id, o.key = former.id, former.key
+		o.id, o.key, o.entries = former.id, former.key, former.entries
 	} else {
 		r.lastObject++
 		o.id = r.lastObject
@@ -74,7 +76,7 @@ func (r *reader) readObject(v reflect.Value, at place, old *Value) *Value {
 	if isPointer {
 		value = r.read(v.Elem(), at, old)
 	} else {
-		value = r.readMap(v, at, old)
+		value = r.readMap(v, o, at, old)
 	}
 	o.value, o.place, o.cost, o.whole = value, at, left-r.left, r.skipped == skipped
 	if value == nil { // it is no state

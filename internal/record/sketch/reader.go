@@ -26,10 +26,15 @@ const (
 
 // A reader copies the values of one run by reflection.
 type reader struct {
-	names Names
-	types map[reflect.Type]*typeInfo
-	nodes map[pointer]uint64 // the structs of nodes, which are no part of each other's state
-	spent int                // values read in the run
+	names  Names
+	types  map[reflect.Type]*typeInfo
+	nodes  map[pointer]uint64      // the structs of nodes, which are no part of each other's state
+	latest map[reflect.Type]*Value // of each type of what is no state
+	spent  int                     // values read in the run
+
+	lastList longListReading
+	lastType reflect.Type // that typeInfo was asked for
+	lastInfo *typeInfo
 
 	objectsOf  map[uint64]objects // by node: those of its latest state
 	lastObject uint32
@@ -103,7 +108,13 @@ func asField(whole, old *Value) *Value {
 // value reads what is no state.
 func (r *reader) value(v reflect.Value, at place) *Value {
 	r.begin(nil)
-	return r.read(v, at, nil)
+	if !v.IsValid() {
+		return r.read(v, at, nil)
+	}
+	// Large messages mostly repeat the last one of their type, or a part of it.
+	value := r.read(v, at, r.latest[v.Type()])
+	r.latest[v.Type()] = value
+	return value
 }
 
 // begin begins a reading. Former has the objects of the previous reading of the same node.
@@ -139,6 +150,8 @@ func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 		}
 	}
 	switch {
+	case v.CanInt() && old != nil && old.kind == numberKind && v.Int() >= 0 && old.bits == uint64(v.Int()):
+		return old
 	case v.CanInt():
 		return scalar(numberKind, strconv.FormatInt(v.Int(), 10), uint64(v.Int()), old)
 	case v.CanUint():
@@ -238,10 +251,18 @@ func (r *reader) readList(v reflect.Value, at place, old *Value) *Value {
 		return r.readBytes(addressable(v).Bytes(), at, old)
 	}
 	at.inner = true
-	start, unread := len(r.items), 0
+	unread := 0
 	if !r.affords(v) {
 		unread = v.Len() - listEnd
+	} else if at.message && v.Kind() == reflect.Slice && v.Len() > longList && isFlatType(v.Type().Elem()) {
+		return r.readLongList(v, at, old)
 	}
+	return r.readElements(v, unread, at, old)
+}
+
+// readElements reads a list, except for a number of its first elements.
+func (r *reader) readElements(v reflect.Value, unread int, at place, old *Value) *Value {
+	start := len(r.items)
 	for i := unread; i < v.Len(); i++ {
 		element := r.read(v.Index(i), at.below(false), old.at(i))
 		r.items = append(r.items, Item{Value: cmp.Or(element, opaque)})
@@ -263,34 +284,67 @@ func (r *reader) affords(v reflect.Value) bool {
 }
 
 // readMap sorts the entries by their keys. It only counts them if any choice would depend on the order of the map.
-func (r *reader) readMap(v reflect.Value, at place, old *Value) *Value {
+func (r *reader) readMap(v reflect.Value, o *object, at place, old *Value) *Value {
 	start := len(r.items)
 	if !r.affords(v) {
 		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)
 	}
-	type entry struct {
-		key     string
-		element reflect.Value
+	entries := o.sameEntries(v)
+	if entries == nil {
+		entries = r.sortedEntries(v, o, at)
+	} else {
+		r.spent = min(r.spent+len(entries), runBudget+1) // as if the keys had been read
 	}
-	entries := make([]entry, 0, v.Len())
-	left := r.left
-	for key, element := range v.Seq2() {
-		r.left = listEnd // the same for each key, in whatever order they come
-		entries = append(entries, entry{r.keyText(key, at), element})
-	}
-	r.left = left
-	sorted.Func(entries, func(a, b entry) int { return compareKeys(a.key, b.key) })
-	entries = slices.CompactFunc(entries, func(a, b entry) bool { return a.key == b.key })
 	if len(entries) < v.Len() {
 		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)
 	}
 	at.inner = true
-	hasNames := v.Type().Key().Kind() == reflect.String
-	for _, e := range entries {
-		element := r.read(e.element, at.below(hasNames && redact.IsSecret(e.key)), old.entry(e.key))
-		r.items = append(r.items, Item{e.key, cmp.Or(element, opaque)})
+	for i, e := range entries {
+		element := r.read(e.element, at.below(e.secret), old.entryNear(i, e.text))
+		r.items = append(r.items, Item{e.text, cmp.Or(element, opaque)})
 	}
 	return r.finish(start, Value{kind: mapKind, object: at.object}, old)
+}
+
+// A mapEntry is one of a map that is being read.
+type mapEntry struct {
+	key, element reflect.Value
+	text         string // of the key
+	secret       bool
+}
+
+// sortedEntries returns one entry for each text of a key.
+func (r *reader) sortedEntries(v reflect.Value, o *object, at place) []mapEntry {
+	entries := make([]mapEntry, 0, v.Len())
+	keyType, left := v.Type().Key(), r.left
+	for key, element := range v.Seq2() {
+		r.left = listEnd // the same for each key, in whatever order they come
+		text := r.keyText(key, at)
+		entries = append(entries, mapEntry{key, element, text, keyType.Kind() == reflect.String && redact.IsSecret(text)})
+	}
+	r.left = left
+	sorted.Func(entries, func(a, b mapEntry) int { return compareKeys(a.text, b.text) })
+	entries = slices.CompactFunc(entries, func(a, b mapEntry) bool { return a.text == b.text })
+	if isBasic(keyType) && !r.typeInfo(keyType).hasString { // the text of such a key never changes
+		o.entries = entries
+	}
+	return entries
+}
+
+// sameEntries returns the entries of a map that still has the keys of its last reading, and otherwise nil. Most handlers
+// add no key, and sorting them costs most of a reading.
+func (o *object) sameEntries(v reflect.Value) []mapEntry {
+	if len(o.entries) != v.Len() {
+		return nil
+	}
+	for i := range o.entries {
+		e := &o.entries[i]
+		e.element = v.MapIndex(e.key)
+		if !e.element.IsValid() {
+			return nil
+		}
+	}
+	return o.entries
 }
 
 // compareKeys puts the shorter key first, which of two numbers is the smaller.
@@ -303,6 +357,14 @@ func (v *Value) entry(key string) *Value {
 		return nil
 	}
 	return v.items[i].Value
+}
+
+// entryNear is entry for a key that is likely to have an index.
+func (v *Value) entryNear(index int, key string) *Value {
+	if index < len(v.Fields()) && v.items[index].Name == key {
+		return v.items[index].Value
+	}
+	return v.entry(key)
 }
 
 // keyText returns the key of a map, without quotes if it is a word.

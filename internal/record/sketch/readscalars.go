@@ -30,6 +30,9 @@ func stringValue(text string, at place, old *Value) *Value {
 	if at.secret && text != "" {
 		return word(redact.Mask, old)
 	}
+	if old != nil && old.kind == stringKind && old.text == text {
+		return old
+	}
 	return scalar(stringKind, text, 0, old)
 }
 
