@@ -19,6 +19,8 @@ type input struct {
 
 	timer    *engine.Timer // nil for a message
 	deadline time.Duration // of the timer, which is another input once it has been reset
+	setBy    int           // the step that has set it
+	name     string        // see timerName
 
 	packet  engine.Packet // of which the conductor keeps a delivery to the end, so that its number stays valid
 	origin  *provenance
@@ -36,6 +38,14 @@ func (in *input) valid() bool {
 	return !in.closed && (t == nil || t.Armed() && t.Deadline() == in.deadline)
 }
 
+// timerName is [engine.Timer.Name], which costs too much to ask at each step for thousands of timers.
+func (in *input) timerName() string {
+	if in.name == "" || in.timer.Actor().IsProcess() { // the alarm of a process serves all its waits
+		in.name = in.timer.Name()
+	}
+	return in.name
+}
+
 // local reports whether the input comes from its own node, so that its time is no decision.
 func (in *input) local() bool {
 	return in.timer != nil || in.packet.From.Node() == in.packet.To.Node()
@@ -48,13 +58,14 @@ func byUrgency(a, b *input) int {
 // A backlog has the inputs of one node while a list is played. It keeps the rule of the inbox: a node that is paused or
 // busy handles its inputs late, but in an order in which they can have arrived.
 type backlog struct {
-	log      *Log
 	actor    *engine.Actor
 	mayPause bool
 	crashed  bool // it is down because of a step
 
 	messages []*input // in the order in which they were sent
 	owed     []*input // the timers, and the messages that are not optional
+
+	timers map[*engine.Timer]*input // the latest input of each. The earlier ones are closed
 
 	// arrived is when the input that was handled last has arrived, or when the node last had nothing to do. No other
 	// input can have arrived before.
@@ -63,7 +74,10 @@ type backlog struct {
 
 // mostUrgent returns the input that the node must handle soonest, or nil.
 func (b *backlog) mostUrgent() *input {
-	b.owed = slices.DeleteFunc(b.owed, func(in *input) bool { return in.optional || !in.valid() })
+	b.owed = slices.DeleteFunc(b.owed, func(in *input) bool {
+		in.closed = in.closed || !in.valid() // its timer may be set to the same deadline again
+		return in.optional || in.closed
+	})
 	if len(b.owed) == 0 {
 		return nil
 	}
@@ -147,13 +161,18 @@ func (b *backlog) message(s *steplist.Step) (newest *input) {
 func (b *backlog) timer(s *steplist.Step) *input {
 	var named, alike *input
 	for _, in := range b.owed {
-		if !b.offers(in, s) || s.Name != "" && in.timer.Name() != s.Name {
+		if !b.offers(in, s) || named != nil && byUrgency(in, named) > 0 {
 			continue
 		}
-		if alike == nil || byUrgency(in, alike) < 0 {
+		isFirst := alike == nil || byUrgency(in, alike) < 0
+		hasCause := in.setBy == s.By
+		if !isFirst && !hasCause || s.Name != "" && in.timerName() != s.Name {
+			continue
+		}
+		if isFirst {
 			alike = in
 		}
-		if b.log.setBy[in.timer] == s.By && (named == nil || byUrgency(in, named) < 0) {
+		if hasCause {
 			named = in
 		}
 	}

@@ -19,7 +19,7 @@ func (c *conductor) backlog(id engine.NodeID) *backlog {
 			mayPause = c.free.ClientPause
 		}
 		mayPause = mayPause && int(a.ID()) != c.log.list.Punctual
-		c.backlogs = append(c.backlogs, &backlog{log: c.log, actor: a, mayPause: mayPause})
+		c.backlogs = append(c.backlogs, &backlog{actor: a, mayPause: mayPause, timers: make(map[*engine.Timer]*input)})
 	}
 	return c.backlogs[id.Node()-1]
 }
@@ -96,17 +96,17 @@ func (c *conductor) isEager(p *engine.Packet) bool {
 // don't fire it.
 func (c *conductor) holdTimer(t *engine.Timer, due time.Duration) {
 	b := c.backlog(t.Actor().ID())
-	for _, in := range b.owed {
-		if in.timer != t || in.closed {
-			continue
-		}
-		if in.valid() && in.latest < c.world.Now() { // it is in the inbox already
+	earlier := b.timers[t]
+	if earlier != nil {
+		if earlier.valid() && earlier.latest < c.world.Now() { // it is in the inbox already
+			earlier.setBy = c.log.setBy[t]
 			return
 		}
-		in.closed = true
+		earlier.closed = true
 	}
 	c.inputs++
-	b.owed = append(b.owed, &input{timer: t, deadline: t.Deadline(), earliest: due, latest: due, order: c.inputs})
+	in := &input{timer: t, deadline: t.Deadline(), setBy: c.log.setBy[t], earliest: due, latest: due, order: c.inputs}
+	b.owed, b.timers[t] = append(b.owed, in), in
 }
 
 // release gives an input back to the world, as an event at a time.
