@@ -132,3 +132,15 @@ func (w *World) Hasten(flight Flight, at time.Duration) bool {
 	rise(heap, i, arrival)
 	return true
 }
+
+// HastenAll is [World.Hasten] for many messages, whose times are given by [Flight.Event].
+func (w *World) HastenAll(times map[uint64]time.Duration) {
+	heap := w.queue.heap
+	for i, arrival := range heap { // an entry rises only past those that have been looked at
+		at, ok := times[arrival.seq]
+		if ok && at < arrival.at {
+			arrival.at = at
+			rise(heap, i, arrival)
+		}
+	}
+}

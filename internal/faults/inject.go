@@ -41,7 +41,7 @@ type Injector struct {
 	// Faults may overlap, so their combined effect is kept here.
 	held    map[holding]int                 // number of faults that keep a node crashed, paused, ...
 	sums    map[string]int64                // sum of drifts, rates, ... that are added
-	cuts    []*[]link                       // the links that each active fault cuts
+	cuts    []*linkSet                      // the links that each active fault cuts
 	disks   map[sim.NodeID][]*diskCondition // faults of each disk
 	damaged []sim.NodeID                    // nodes whose disks may have lost synced data
 }
@@ -52,6 +52,16 @@ type activeFault struct {
 }
 
 type link struct{ from, to sim.NodeID }
+
+// A linkSet reports whether it has the link between two different servers. A list of them would be quadratic.
+type linkSet func(from, to sim.NodeID) bool
+
+// anyOf returns the union of sets.
+func anyOf(sets []*linkSet) linkSet {
+	return func(from, to sim.NodeID) bool {
+		return slices.ContainsFunc(sets, func(set *linkSet) bool { return (*set)(from, to) })
+	}
+}
 
 type diskCondition struct {
 	apply  func(*storage.Conditions)
@@ -209,14 +219,10 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	for _, node := range in.nodes {
 		in.world.CancelCrashes(node)
 	}
-	outside := func(node sim.NodeID) bool { return !slices.Contains(core, node) }
-	isCut := make(map[link]bool)
-	for _, links := range in.cuts {
-		for _, l := range *links {
-			isCut[l] = outside(l.from) || outside(l.to)
-		}
-	}
-	lasting := in.links(func(from, to sim.NodeID) bool { return isCut[link{from, to}] })
+	inCore := in.setOf(core)
+	outside := func(node sim.NodeID) bool { return !inCore[node] }
+	isCut := anyOf(slices.Clone(in.cuts))
+	lasting := func(from, to sim.NodeID) bool { return (outside(from) || outside(to)) && isCut(from, to) }
 	var down, paused []sim.NodeID
 	for _, node := range in.nodes {
 		switch {
@@ -226,7 +232,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 			paused = append(paused, node)
 		}
 	}
-	in.lasting = len(lasting)+len(down)+len(paused) > 0
+	in.lasting = len(in.cutting(lasting))+len(down)+len(paused) > 0
 	for _, a := range in.active {
 		a.heal()
 	}
@@ -339,30 +345,37 @@ func (in *Injector) impose(conditions ...network.Condition) (heal func()) {
 }
 
 // cut cuts links until healed.
-func (in *Injector) cut(links []link) (heal func()) {
+func (in *Injector) cut(links linkSet) (heal func()) {
 	in.cuts = append(in.cuts, &links)
-	uncut := in.impose(cutting(links)...)
+	uncut := in.impose(in.cutting(links)...)
 	return func() {
-		in.cuts = slices.DeleteFunc(in.cuts, func(other *[]link) bool { return other == &links })
+		in.cuts = slices.DeleteFunc(in.cuts, func(other *linkSet) bool { return other == &links })
 		uncut()
 	}
 }
 
 // cutting returns few conditions that cut the links: senders with the same receivers share one.
-func cutting(links []link) []network.Condition {
-	conditions, receivers := make([]network.Condition, 0, 2), make([]int, 0, len(links))
-	for i, l := range links {
-		receivers = append(receivers, int(l.to))
-		if i+1 < len(links) && links[i+1].from == l.from {
+func (in *Injector) cutting(links linkSet) (conditions []network.Condition) {
+	indexes := make(map[string]int) // by the receivers, as a bit for each server
+	receivers, bits := make([]int, 0, len(in.nodes)), make([]byte, len(in.nodes)/8+1)
+	for _, from := range in.nodes {
+		receivers = receivers[:0]
+		clear(bits)
+		for i, to := range in.nodes {
+			if from != to && links(from, to) {
+				receivers = append(receivers, int(to))
+				bits[i/8] |= 1 << (i % 8)
+			}
+		}
+		if len(receivers) == 0 {
 			continue
 		}
-		to := slices.Clip(receivers)
-		receivers = receivers[len(to):]
-		same := slices.IndexFunc(conditions, func(c network.Condition) bool { return slices.Equal(c.To, to) })
-		if same < 0 {
-			same, conditions = len(conditions), append(conditions, network.Condition{To: to, Cut: true})
+		same, known := indexes[string(bits)]
+		if !known {
+			same, conditions = len(conditions), append(conditions, network.Condition{To: slices.Clone(receivers), Cut: true})
+			indexes[string(bits)] = same
 		}
-		conditions[same].From = append(conditions[same].From, int(l.from))
+		conditions[same].From = append(conditions[same].From, int(from))
 	}
 	return conditions
 }

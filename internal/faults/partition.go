@@ -94,9 +94,9 @@ func (f Partition) inject(in *Injector) func() {
 			group[node] = i + 1
 		}
 	}
-	healServers := in.cut(in.links(func(from, to sim.NodeID) bool {
+	healServers := in.cut(func(from, to sim.NodeID) bool {
 		return group[from] == 0 || group[from] != group[to]
-	}))
+	})
 	if len(f.Clients) == 0 {
 		return healServers
 	}
@@ -114,17 +114,17 @@ func (f Partition) inject(in *Injector) func() {
 }
 
 func (f Isolate) inject(in *Injector) func() {
-	return in.cut(in.links(func(from, to sim.NodeID) bool { return from == f.Node || to == f.Node }))
+	return in.cut(func(from, to sim.NodeID) bool { return from == f.Node || to == f.Node })
 }
 
 func (f OneWay) inject(in *Injector) func() {
-	return in.cut(in.links(func(from, to sim.NodeID) bool { return has(f.From, from) && has(f.To, to) }))
+	senders, receivers := in.setOf(f.From), in.setOf(f.To)
+	return in.cut(func(from, to sim.NodeID) bool { return senders[from] && receivers[to] })
 }
 
 func (f Bridge) inject(in *Injector) func() {
-	return in.cut(in.links(func(from, to sim.NodeID) bool {
-		return has(f.Left, from) && has(f.Right, to) || has(f.Right, from) && has(f.Left, to)
-	}))
+	left, right := in.setOf(f.Left), in.setOf(f.Right)
+	return in.cut(func(from, to sim.NodeID) bool { return left[from] && right[to] || right[from] && left[to] })
 }
 
 func (f Ring) inject(in *Injector) func() {
@@ -133,23 +133,19 @@ func (f Ring) inject(in *Injector) func() {
 		place[node] = i + 1
 	}
 	n := len(f.Nodes)
-	return in.cut(in.links(func(from, to sim.NodeID) bool {
+	return in.cut(func(from, to sim.NodeID) bool {
 		apart := (place[from] - place[to] + n) % n
 		return place[from] > 0 && place[to] > 0 && apart != 1 && apart != n-1
-	}))
+	})
 }
 
-// links returns the links between nodes for which cut returns true.
-func (in *Injector) links(cut func(from, to sim.NodeID) bool) []link {
-	links := make([]link, 0, 4*len(in.nodes))
-	for _, from := range in.nodes {
-		for _, to := range in.nodes {
-			if from != to && cut(from, to) {
-				links = append(links, link{from, to})
-			}
-		}
+// setOf says for each node of the world whether it is one of some.
+func (in *Injector) setOf(nodes []sim.NodeID) []bool {
+	set := make([]bool, len(in.world.Actors())+1)
+	for id := range set {
+		set[id] = has(nodes, sim.NodeID(id))
 	}
-	return links
+	return set
 }
 
 func has(nodes []sim.NodeID, node sim.NodeID) bool { return slices.Contains(nodes, node) }

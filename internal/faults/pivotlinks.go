@@ -16,9 +16,11 @@ import (
 
 // pivotLinks is what the reaction remembers of links.
 type pivotLinks struct {
-	open      []*batch        // by link: the batch that takes further messages, or nil
+	open      map[link]*batch // the batch that takes further messages
 	held      []*batch        // all that may still be released, the oldest first
 	oldArrive []time.Duration // by server: when old messages reach it, or 0
+
+	arrivals map[uint64]time.Duration // of the messages that are being released, by their events
 }
 
 // A batch is the messages that one strike holds.
@@ -28,6 +30,7 @@ type batch struct {
 	strike   int           // its index
 	release  time.Duration // from then on its messages take their usual time
 	messages []heldFlight
+	released bool
 }
 
 type heldFlight struct {
@@ -53,12 +56,12 @@ func (s *pivoting) keepBack(src *source, p *engine.Operation) {
 	}
 	// A plan says by the time of its handler whether a message is held.
 	began := s.in.world.Now()
-	b := s.links.open[s.link(from, to)]
+	b := s.links.open[link{from, to}]
 	if b == nil || b.scene != scene || b.release <= p.Now {
 		b = &batch{from: from, to: to, scene: scene, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
 		s.strikes = append(s.strikes, strike{Entry: Entry{At: began}})
 		s.in.effects[s.entry].begun = true
-		s.links.open[s.link(from, to)] = b
+		s.links.open[link{from, to}] = b
 		if s.chance(s.odds.arrives) {
 			s.links.held = append(s.links.held, b)
 		}
@@ -106,26 +109,41 @@ func (s *pivoting) logRelease(b *batch) {
 
 // release lets some batches arrive from a time on, and reports whether there were any.
 func (s *pivoting) release(at time.Duration, wanted func(*batch) bool) (some bool) {
-	w := s.in.world
-	s.links.held = slices.DeleteFunc(s.links.held, func(b *batch) bool {
+	some = s.releaseAmong(s.links.held, at, wanted)
+	s.settleReleases()
+	return some
+}
+
+// releaseAmong is release for a part of the held batches, in their order. It takes effect in settleReleases.
+func (s *pivoting) releaseAmong(batches []*batch, at time.Duration, wanted func(*batch) bool) (some bool) {
+	for _, b := range batches {
 		if len(b.messages) == 0 || !wanted(b) {
-			return false
+			continue
 		}
+		b.released = true
 		at = soon(max(at, b.messages[len(b.messages)-1].sent))
 		if at >= b.release {
-			return true
+			continue
 		}
 		b.release, some = at, true
 		s.logRelease(b)
 		for _, m := range b.messages {
-			w.Hasten(m.Flight, m.Undelayed+at-m.sent)
+			s.links.arrivals[m.Event] = m.Undelayed + at - m.sent
 		}
-		if !s.isClient(b.from) && s.links.open[s.link(b.from, b.to)] == b {
-			s.links.open[s.link(b.from, b.to)] = nil
+		if s.links.open[link{b.from, b.to}] == b {
+			delete(s.links.open, link{b.from, b.to})
 		}
-		return true
-	})
+	}
 	return some
+}
+
+// settleReleases looks once at all batches and all messages in flight, however many links have been released.
+func (s *pivoting) settleReleases() {
+	s.links.held = slices.DeleteFunc(s.links.held, func(b *batch) bool { return b.released })
+	if len(s.links.arrivals) > 0 {
+		s.in.world.HastenAll(s.links.arrivals)
+		clear(s.links.arrivals)
+	}
 }
 
 // changeLinks is called when a scene begins. What the links of its quorum have lately held arrives from a time on, and for
@@ -139,19 +157,32 @@ func (s *pivoting) changeLinks(now, reopens time.Duration) {
 		}
 		return
 	}
-	for _, from := range s.in.nodes {
-		for _, to := range s.in.nodes {
+	recent := make([]map[sim.NodeID][]*batch, len(s.outside)) // by sender and receiver
+	for _, b := range s.links.held {
+		if b.scene < s.number-2 || s.isClient(b.from) {
+			continue
+		}
+		if recent[b.from] == nil {
+			recent[b.from] = make(map[sim.NodeID][]*batch)
+		}
+		recent[b.from][b.to] = append(recent[b.from][b.to], b)
+	}
+
+	inside := slices.DeleteFunc(slices.Clone(s.in.nodes), func(id sim.NodeID) bool { return s.outside[id] })
+	for _, from := range inside {
+		for _, to := range inside {
 			wasHeld := from != to && (s.wasOutside[from] || s.wasOutside[to])
-			if !wasHeld || s.outside[from] || s.outside[to] || s.chance(5) {
+			if !wasHeld || s.chance(5) {
 				continue
 			}
 			late := time.Duration(s.dice.roll(4)) * roundTrips
-			some := s.release(reopens+late, func(b *batch) bool { return b.from == from && b.to == to && b.scene >= s.number-2 })
+			some := s.releaseAmong(recent[from][to], reopens+late, func(*batch) bool { return true })
 			if some && late > roundTrips {
 				s.links.oldArrive[to] = reopens + late
 			}
 		}
 	}
+	s.settleReleases()
 }
 
 // reactsToOldMessages reports whether this step of a server is its first since old messages have reached it, and may come

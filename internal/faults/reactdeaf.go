@@ -55,15 +55,10 @@ func (o *occasion) deafen(first *engine.Operation) {
 
 // Deaf returns the servers that hear no other one, while some other one hears them.
 func (in *Injector) Deaf() (deaf []sim.NodeID) {
-	isCut := make(map[link]bool)
-	for _, links := range in.cuts {
-		for _, l := range *links {
-			isCut[l] = true
-		}
-	}
+	isCut := anyOf(in.cuts)
 	for _, node := range in.nodes {
-		hears := func(other sim.NodeID) bool { return other != node && !isCut[link{other, node}] }
-		isHeard := func(other sim.NodeID) bool { return other != node && !isCut[link{node, other}] }
+		hears := func(other sim.NodeID) bool { return other != node && !isCut(other, node) }
+		isHeard := func(other sim.NodeID) bool { return other != node && !isCut(node, other) }
 		if in.world.Up(node) && !slices.ContainsFunc(in.nodes, hears) && slices.ContainsFunc(in.nodes, isHeard) {
 			deaf = append(deaf, node)
 		}

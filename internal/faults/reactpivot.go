@@ -101,7 +101,7 @@ func (o *occasion) beginPivots(p *engine.Operation) {
 	s := &pivoting{
 		rule: o.rule, odds: drawPivotOdds(&dice{seed: choice.Seed(o.Pick)}, o.Then == "topple"), dice: o.dice,
 		traffic: make([]int, n*n), since: p.Now, outside: make([]bool, n), wasOutside: make([]bool, n),
-		links: pivotLinks{open: make([]*batch, n*n), oldArrive: make([]time.Duration, n)},
+		links: pivotLinks{open: make(map[link]*batch), oldArrive: make([]time.Duration, n), arrivals: make(map[uint64]time.Duration)},
 	}
 	s.which = s.dice.roll(1 << 16)
 	o.follow = s.observe

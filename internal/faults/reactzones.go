@@ -130,6 +130,10 @@ func (r *reactor) strikeAgain(e *echo, s *source) {
 
 // strikeIn lets an occasion strike at one of its passes.
 func (o *occasion) strikeIn(p *engine.Operation) {
+	const mostPasses = 10_000 // each strike is kept, and a handler may never end
+	if o.passes > mostPasses {
+		return
+	}
 	if o.zones == nil || o.reaction.scope != eachMessage {
 		o.reaction.strike(o, p)
 		return
