@@ -80,10 +80,10 @@
 // # How a run ends
 //
 // A run stops at the first [Violation]. A panic in a server or client is a
-// violation too, reported with its stack; it does not end the program. Two
-// limits stop runs that would never end: [Options.EventLimit] limits the number
-// of events, and another limit applies to the calls of the Env in one handler,
-// for busy loops. Exceeding them is a violation.
+// violation too, reported with its stack; it does not end the program. Limits
+// stop runs that would never end: [Options.EventLimit] limits the number of
+// events, and others apply to the calls of the Env in one handler, to pending
+// messages and timers, and to events while no time passes. Exceeding one is a violation.
 //
 // The engine cannot stop a handler that computes forever without calling its
 // Env, or one that keeps recovering from the panic that interrupts it. Nor can

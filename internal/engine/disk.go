@@ -71,6 +71,13 @@ func (h diskHost) Spend(d time.Duration) {
 	}
 }
 
+// CountWrite brings a handler that writes without end to callLimit before it has taken all memory.
+func (h diskHost) CountWrite(bytes int) {
+	if !h.a.HasKernel() {
+		h.a.calls += (bytes + bytesPerCall - 1) / bytesPerCall
+	}
+}
+
 // traceDisk records a disk operation.
 func (a *Actor) traceDisk(o simdisk.Operation) {
 	detail := o.Subject()

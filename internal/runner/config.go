@@ -48,6 +48,11 @@ type Config struct {
 	// Script, if it is not nil, takes the place of a list of Steps that is empty. See simtest.Fixture for KeepLimits.
 	Script     func(*sim.Script) `json:"-"`
 	KeepLimits bool              `json:"-"`
+
+	// LowLimits makes a cheap trial of whether the run runs away: see [engine.World.LowerLimits]. No file has it.
+	LowLimits bool `json:"-"`
+
+	runaway *engine.Runaway // which the run is known to have, so that its trace is cut short; or nil
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

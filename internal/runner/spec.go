@@ -31,6 +31,7 @@ type spec struct {
 // returns an error if the setup is impossible.
 func (r *run) resolve(values Values) error {
 	s, config := &r.setup, &r.config
+	r.setLimits()
 	r.servers = r.world.Servers()
 	if s.faulty > 0 {
 		r.servers = r.servers[:s.faulty]
@@ -53,7 +54,7 @@ func (r *run) resolve(values Values) error {
 	err := s.applyParameters(values, config.defaultProfile())
 	groups, wrongGroups := r.firstGroups()
 	r.initialGroups, r.groups = groups, groups
-	return errors.Join(err, s.check(r.servers), wrongGroups)
+	return errors.Join(err, s.checkSizes(len(r.servers)), s.check(r.servers), wrongGroups)
 }
 
 // OwnValues returns the parameters for which the setup has a value of its own, of those that say what its system must bear. It

@@ -155,6 +155,9 @@ func (n *Inode) Append(p []byte) (size int64, err error) {
 // Truncate changes the size of the file. What it adds takes no space until it is written.
 func (n *Inode) Truncate(size int64) error { return n.disk.truncate(n, n.subject(), size) }
 
+// A meter is a [Host] that wants to know the size of each write, before that takes its time.
+type meter interface{ CountWrite(bytes int) }
+
 func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 	d.spend(s, d.conditions.ReadLatency)
 	if offset >= int64(n.size) {
@@ -185,6 +188,9 @@ func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 
 // write is [Inode.Write] with the choices of s.
 func (d *Disk) write(n *Inode, s *subject, p []byte, offset int64) (written int, end int64, err error) {
+	if m, ok := d.host.(meter); ok {
+		m.CountWrite(len(p))
+	}
 	d.spend(s, d.conditions.WriteLatency)
 	d.accessed, n.pinned = true, false
 	from := int(offset)

@@ -99,6 +99,13 @@ func (t *Time) UnmarshalText(text []byte) error {
 	return nil
 }
 
+// The limits of a step in a file.
+const (
+	mostNode   = 1<<16 - 1 // as in a world
+	mostNumber = 1_000_000_000
+	latest     = Time(100 * 365 * 24 * time.Hour) // when every run ends
+)
+
 // Check returns an error if no run can have the step.
 func (s *Step) Check() error {
 	switch s.Do {
@@ -107,10 +114,16 @@ func (s *Step) Check() error {
 		return fmt.Errorf("do: %q: want deliver, drop, timer, operation, crash, kill or restart", s.Do)
 	}
 	switch {
-	case s.ID < 1:
-		return fmt.Errorf("id: %d: want a number from 1", s.ID)
-	case s.Node < 1:
-		return fmt.Errorf("node: %d: want a number from 1", s.Node)
+	case s.ID < 1 || s.ID > mostNumber:
+		return fmt.Errorf("id: %d: want a number from 1 to %d", s.ID, mostNumber)
+	case s.Node < 1 || s.Node > mostNode:
+		return fmt.Errorf("node: %d: want a number from 1 to %d", s.Node, mostNode)
+	case s.From < 0 || s.From > mostNode:
+		return fmt.Errorf("from: %d: want a number from 1 to %d", s.From, mostNode)
+	case s.By < 0 || s.By > mostNumber || s.N < LastReads || s.N > mostNumber:
+		return fmt.Errorf("by: %d, n: %d: want numbers from 0 to %d", s.By, s.N, mostNumber)
+	case s.At > latest:
+		return fmt.Errorf("notBefore: %v: want at most 100 years", time.Duration(s.At))
 	case (s.Do == Deliver || s.Do == Drop) && (s.From < 1 || s.Name == ""):
 		return fmt.Errorf("from: %d, name: %q: want the sender and the type of the message", s.From, s.Name)
 	case s.Within != "" && s.Within != Before && s.Within != During && s.Within != After:

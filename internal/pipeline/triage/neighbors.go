@@ -42,6 +42,9 @@ func Neighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []expl
 	if r.Verdict != checkers.Violated || r.Config.Source != nil || r.World.Trace() == nil {
 		return nil
 	}
+	if runaway := r.World.Runaway(); runaway != nil && runaway.Long { // each would take seconds
+		return nil
+	}
 	if r.Config.Steps != nil {
 		return listNeighbors(ctx, s, r)
 	}
