@@ -63,6 +63,7 @@ func (c *client) connect(ctx context.Context) error {
 	}
 	options = append(options, nats.Name("seedbed"), nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait))
 	// Only pings show that a computer has lost its power or its network. By default that takes six minutes.
+	// With this interval, a silent connection adds up to 30 seconds to the patience with a server.
 	options = append(options, nats.PingInterval(lease))
 	// NATS names inboxes with a generator that is seeded when its package is initialized. In a build for machines that
 	// gives the same names in each process, so workers would get each other's tasks.

@@ -17,7 +17,8 @@ type image struct {
 	wholeBlocks bool                  // the first data of a block is visible only when all of it is on the disk
 }
 
-// pageVersions says for each sector of a page how many pending writes it has seen.
+// pageVersions says for each sector of a page how many pending writes it has seen. So if a write survives in a sector,
+// the earlier writes to that sector do too.
 type pageVersions [sectorsPerPage]int
 
 const sectorsPerPage = pageSize / storage.SectorSize

@@ -81,7 +81,8 @@ func (p *page) next(r *reply) *page {
 	return next
 }
 
-// list returns the answers for all pages of the list of a host.
+// list returns the answers for all pages of the list of a host. The list ends when the link or the cursor is missing, or when
+// a page repeats or is not found.
 func (s *session) list(host string) (pages []string, err error) {
 	// Some lists never end: a feed has a next page for what is yet to come.
 	const mostBarren = 20

@@ -13,7 +13,8 @@ import (
 	"seedbed.example/sim/buggify"
 )
 
-// Add adds a server at http://s3:9000, with these buckets. List it in Setup.Reliable.
+// Add adds a server at http://s3:9000, with these buckets. List it in Setup.Reliable. Objects never expire, and
+// PutBucketLifecycleConfiguration fails with BucketAlreadyExists.
 func Add(w *sim.World, buckets ...string) sim.NodeID {
 	return w.Machine("s3", func() {
 		objects := s3mem.New()

@@ -3,4 +3,7 @@
 //
 // It controls Chromium with chromedp, which is plain Go. The library rod would download
 // a browser of its own, and Playwright needs Node.js.
+//
+// The tests of accessibility run axe-core (MPL-2.0) with the rules of WCAG 2.2 AA. No page
+// contains it.
 package browser
