@@ -268,14 +268,33 @@ type counted struct{ n *int }
 func (c counted) String() string { return fmt.Sprint(*c.n) }
 
 func TestFingerprintIgnoresPadding(t *testing.T) {
-	type padded struct {
+	inner := make([]struct {
 		flag bool
 		n    int64
-	}
-	values := make([]padded, 2)
+	}, 2)
+	trailing := make([]struct {
+		n    int64
+		flag bool
+	}, 2)
+	values := []any{inner, trailing}
 	before := mustFingerprint(t, values)
-	*(*byte)(unsafe.Add(unsafe.Pointer(&values[0]), 1)) = 1
+	*(*byte)(unsafe.Add(unsafe.Pointer(&inner[0].flag), 1)) = 1
+	*(*byte)(unsafe.Add(unsafe.Pointer(&trailing[0].flag), 1)) = 1
 	if mustFingerprint(t, values) != before {
 		t.Error("the fingerprint depends on the bytes between fields")
+	}
+}
+
+func TestFingerprintDependsOnEachByte(t *testing.T) {
+	for size := range 50 {
+		data := make([]byte, size)
+		before := mustFingerprint(t, data)
+		for i := range data {
+			data[i] = 1
+			if mustFingerprint(t, data) == before {
+				t.Errorf("byte %d of %d does not count", i, size)
+			}
+			data[i] = 0
+		}
 	}
 }
