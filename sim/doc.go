@@ -69,8 +69,8 @@
 //
 // A handler is the code that a Node runs for one event: its Start or Receive
 // method, or the function of a timer. Computing takes no virtual time, but
-// syncing the disk does, and so does every event on a node slowed down with
-// [World.Slow]. Messages that the handler sends after that leave later, and new
+// syncing the disk does, and so do a cost that [World.SetCost] has set and the
+// fault slow. Messages that the handler sends after that leave later, and new
 // events wait until the handler has finished in virtual time.
 //
 // If a crash is scheduled for a time within a handler, it interrupts the handler
