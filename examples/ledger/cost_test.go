@@ -33,3 +33,13 @@ func BenchmarkFailover(b *testing.B) {
 		return setup
 	})
 }
+
+func TestSlowBackup(t *testing.T) {
+	simtest.Run(t, 20, func(w *sim.World) scenarios.Setup {
+		setup := steadyWorld(w)
+		slow := faults.DiskSlow{Node: 2, By: faults.Duration(40 * time.Millisecond)}
+		faults.Inject(w, w.Servers(), faults.Plan{{Fault: slow}})
+		scenarios.Budget(w, "msgs/op", 20)
+		return setup
+	})
+}
