@@ -25,7 +25,7 @@ import (
 //
 //   - "latency-ns": the time from the call of each operation until it was answered or given up.
 //   - "recovery-ns": one value for a run with faults, the longest time after the first fault in which clients wanted an
-//     answer and none got one.
+//     answer and none got one. A pause of all clients before the attempt that succeeds does not count.
 //
 // They are measured from the beginning of the fault phase until the clients have finished, and at least for [Setup.Span].
 // [Setup.Ready] and [Setup.Rest] don't count. If no run has a figure, the verdict is unknown.
@@ -33,7 +33,8 @@ import (
 // A storm ends its run early: after 20,000 or more messages, if those have used up the budget for ten times as many operations
 // as the run has called or [Workload.Operations] has, and 1,000 more.
 //
-// Heartbeats cost as much with fewer operations. So for a percentile or a figure per operation, shrinking removes only faults.
+// Heartbeats cost as much with fewer operations. So shrinking removes only faults for a figure per operation, a
+// percentile or a recovery.
 func Budget[N int | float64 | time.Duration](w *sim.World, figure string, limit N) {
 	figures.Budget((*engine.World)(w), figure, float64(limit))
 }

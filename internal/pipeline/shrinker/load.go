@@ -9,6 +9,11 @@ func (sh *shrinker) keepsLoad() bool {
 
 // reduceFaults makes the plan small. The seed and the parameters stay, and with them the operations of the clients.
 func (sh *shrinker) reduceFaults() {
+	// If hundreds of faults each add a little, removing them one by one shows nothing more.
+	const enough = 300
+	if sh.Runs == 0 {
+		sh.budget.runs = min(sh.budget.runs, sh.shrunk.Runs+enough)
+	}
 	for smaller := true; smaller && sh.running(); {
 		smaller = sh.removeFaults(nil)
 		smaller = sh.simplifyFaults(nil) || smaller

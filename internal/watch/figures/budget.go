@@ -45,10 +45,11 @@ func Budget(w *engine.World, figure string, limit float64) {
 }
 
 // NeedsLoad reports whether a run can exceed the budget of a figure merely by having fewer operations: heartbeats cost as
-// much without any, and the 99th percentile of a few values is their maximum.
+// much without any, the 99th percentile of a few values is their maximum, and two outages look like one if no client asks
+// in between.
 func NeedsLoad(figure string) bool {
 	n, _ := parse(figure)
-	return n.per == "op" || n.per == "" && n.perMillion < million
+	return n.per == "op" || n.per == "" && n.perMillion < million || n.of == recovery
 }
 
 // Overruns returns the figures that are beyond their budgets.

@@ -26,7 +26,7 @@ func TestNames(t *testing.T) {
 			t.Errorf("%q is taken for the figure %+v", name, n)
 		}
 	}
-	for name, want := range map[string]bool{"msgs/op": true, "p99-size": true, "msgs/run": false, "max-size": false} {
+	for name, want := range map[string]bool{"msgs/op": true, "p99-size": true, "msgs/run": false, "max-size": false, "max-recovery-ns": true} {
 		if NeedsLoad(name) != want {
 			t.Errorf("NeedsLoad(%q) = %v", name, !want)
 		}
@@ -46,7 +46,8 @@ func TestLongestWait(t *testing.T) {
 		"idle clients don't wait":          {[]op{{0, 50, true}, {900, 903, true}}, sample{3, 900}},
 		"it begins with the fault":         {[]op{{20, 400, true}}, sample{300, 100}},
 		"a reply that was on its way":      {[]op{{98, 101, true}, {99, 400, true}}, sample{299, 101}},
-		"a client gives up, and goes on":   {[]op{{110, 111, false}, {300, 305, true}}, sample{195, 110}},
+		"a client gives up, and goes on":   {[]op{{110, 111, false}, {200, 201, false}, {300, 305, true}}, sample{96, 110}},
+		"a client gives up, and is idle":   {[]op{{110, 150, false}, {5000, 5005, true}}, sample{45, 110}},
 		"others are served meanwhile":      {[]op{{100, 400, true}, {190, 200, true}, {340, 350, true}}, sample{150, 200}},
 		"nobody is ever served again":      {[]op{{100, 110, true}, {200, 300, false}, {300, 400, false}}, sample{200, 200}},
 		"a client has crashed":             {[]op{{110, 0, false}, {500, 505, true}}, sample{5, 500}},

@@ -38,7 +38,8 @@ func (m *Meter) measureOperations(isAnswered func(*history.Operation) bool) {
 }
 
 // longestWait returns the longest period after a fault in which clients wanted an answer, and none got one. A period
-// begins with the previous answer, or with the next call if all clients were idle then. It goes on if a client gives up.
+// begins with the previous answer, or with the next call if all clients were idle then. It goes on if a client gives up,
+// but the pause before the attempt that succeeds does not count, since the system may have been ready all that time.
 //
 // The operations are in the order of their calls, and the answers in that of their times.
 func longestWait(operations []history.Operation, answers []time.Duration, fault time.Duration) (longest sample) {
@@ -56,10 +57,27 @@ func longestWait(operations []history.Operation, answers []time.Duration, fault 
 			operations = operations[1:]
 		}
 		from := max(previous, operations[0].Call)
-		if int64(answer-from) > longest.value {
-			longest = sample{int64(answer - from), from}
+		wait := answer - from - lastPause(operations, from, answer)
+		if int64(wait) > longest.value {
+			longest = sample{int64(wait), from}
 		}
 		previous = answer
 	}
 	return longest
+}
+
+// lastPause returns the length of the last time between from and to in which no operation was in progress, or 0.
+func lastPause(operations []history.Operation, from, to time.Duration) (pause time.Duration) {
+	busyUntil := from
+	for i := 0; i < len(operations) && busyUntil < to; i++ {
+		op := &operations[i]
+		if op.Return < op.Call { // it has never returned
+			continue
+		}
+		if op.Call > busyUntil {
+			pause = op.Call - busyUntil
+		}
+		busyUntil = max(busyUntil, op.Return)
+	}
+	return pause
 }
