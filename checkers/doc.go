@@ -21,7 +21,8 @@
 // budget, its verdict is unknown, never holds.
 //
 // If the written values differ, the linearizability of registers, keys and lists is decided
-// in nearly linear time (Gibbons and Korach). Otherwise Porcupine (Athalye) decides, after a
+// in nearly linear time (Gibbons and Korach). A register with few values is decided by a sweep
+// over its history (Lowe). Otherwise Porcupine (Athalye) decides, after a
 // faster greedy search, or for models of your own a search that knows nothing about the
 // operations. With [LinearizableInSteps] no limit is one of real time, so the same
 // history gives the same verdict and the same message on every machine.

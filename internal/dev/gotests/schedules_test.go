@@ -117,6 +117,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"version 4\nseed 8\nprocess 2026-12-26\n", 2, `0.schedule:3: time "2026-12-26": want one like 2026-12-26T12:00:00Z`},
 		{"version 4\nseed 8\nskip TestA/b\n", 2, `0.schedule:3: "skip TestA/b": want a name in quotes`},
 		{"version 5\nseed 8\npace 0\n", 2, `0.schedule:3: pace "0": want a number from 1 to`},
+		{"version 6\nseed 8\ncpu 2000000000\n", 2, `0.schedule:3: cpu "2000000000": want a number from 1 to 4096`},
 		{"version 6\nseed 8\ncpu 0\n", 2, `0.schedule:3: cpu "0": want a number from 1 to`},
 		{"version 6\nseed 8\n1 1 8 1\n", 2, `0.schedule:3: kind "8": want a number from 0 to 7`},
 		{"version 6\nseed 8\n1 1 0 20\n", 2, `0.schedule:3: answer "20": want a number from 0 to 19`},
