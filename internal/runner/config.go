@@ -51,8 +51,6 @@ type Config struct {
 
 	// LowLimits makes a cheap trial of whether the run runs away: see [engine.World.LowerLimits]. No file has it.
 	LowLimits bool `json:"-"`
-
-	runaway *engine.Runaway // which the run is known to have, so that its trace is cut short; or nil
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

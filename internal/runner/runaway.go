@@ -34,12 +34,11 @@ func (s *Scenario) runBounded(ctx context.Context, a attempt) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.runaway = whole.World.Runaway()
+	a.runaway = whole.World.Runaway()
 	result, err = s.runOnce(ctx, a)
-	if err != nil || c.runaway == nil {
+	if err != nil || a.runaway == nil {
 		return result, err
 	}
-	result.Config.runaway = nil
 	result.Verdict, result.Violations, result.Hash = whole.Verdict, whole.Violations, whole.Hash
 	result.Counts, result.Simulated = whole.Counts, whole.Simulated
 	return result, nil
@@ -61,8 +60,8 @@ func (s *Scenario) runAndCollect(ctx context.Context, a attempt) (*Result, error
 // runs cost too much to be made several times.
 func (r *run) setLimits() {
 	switch {
-	case r.config.runaway != nil:
-		r.world.CutShort(r.config.runaway)
+	case r.runaway != nil:
+		r.world.CutShort(r.runaway)
 	case r.config.LowLimits && !host.Of(r.world).HasMachines():
 		r.world.LowerLimits()
 	}
