@@ -24,7 +24,7 @@ func TestSizeOf(t *testing.T) {
 		{nil, 0},
 		{sized{}, 7},
 		{"abc", 3},
-		{[]entry{{data: []byte("ab")}, {}}, 10},
+		{[]entry{{term: 1, data: []byte("ab")}, {}}, 10},
 		{map[string]any{"key": int16(1), "f": func() {}}, 6},
 		{cycle, 14},
 		{time.Unix(0, 0).In(time.FixedZone("a long name", 0)), 16},

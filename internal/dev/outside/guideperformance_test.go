@@ -50,5 +50,6 @@ func benchmarkProgram(t *testing.T, p *page, benchmark string) {
 		`
 	write(t, dir+"/notes_test.go", header+benchmark)
 	run(t, dir, "go mod init example.com/notes; "+requireSeedbed+"; go mod tidy", 0)
-	p.run(t, dir, "go tool simtest *", 0, `(?m)(^BenchmarkNotes.* 0\.5\d* fsyncs/op.* p99-latency-ns.*\n){10}`, "!ns/op")
+	results := p.take(t, "go tool simtest *") + " > results.txt; cat results.txt" // without the progress of the build
+	run(t, dir, results, 0, `(?m)(^BenchmarkNotes.* 0\.5\d* fsyncs/op.* p99-latency-ns.*\n){10}`, "!ns/op")
 }
