@@ -38,7 +38,7 @@ func TestFaultsAndOperationsWaitUntilTheServiceIsReady(t *testing.T) {
 	s := runner.New("ready", func(w *sim.World) runner.Setup {
 		sent = nil
 		_, ping := addSlowStarter(w, 7*time.Second)
-		return runner.Setup{Ready: ping, Workload: runner.Workload{Clients: 1, Operations: 10, Client: func(c *runner.Client) {
+		return runner.Setup{Start: runner.Start{Ready: ping}, Workload: runner.Workload{Clients: 1, Operations: 10, Client: func(c *runner.Client) {
 			c.Each(func(int) { sent = append(sent, w.Now()) })
 			c.AwaitHeal()
 			w.Always("the fault phase has its whole length", w.Now() >= 13*time.Second)
@@ -63,7 +63,7 @@ func TestFaultsAndOperationsWaitUntilTheServiceIsReady(t *testing.T) {
 func TestServiceThatNeverGetsReady(t *testing.T) {
 	s := runner.New("never", func(w *sim.World) runner.Setup {
 		addSlowStarter(w, 0)
-		return runner.Setup{Ready: func(*sim.Process) error { return errors.New("no schema") }}
+		return runner.Setup{Start: runner.Start{Ready: func(*sim.Process) error { return errors.New("no schema") }}}
 	})
 	r := mustRun(t, s, runner.Config{Seed: 1})
 	if r.Verdict != checkers.Violated || !strings.Contains(r.Violations[0].Message, "not ready 30s after its start: no schema") {
@@ -84,7 +84,7 @@ func TestActionsDoNotOverlapAndAreShrunk(t *testing.T) {
 			p.Sleep(time.Second)
 			busy = false
 		}
-		return runner.Setup{Ready: ping, Actions: map[string]func(*sim.Process){
+		return runner.Setup{Start: runner.Start{Ready: ping}, Actions: map[string]func(*sim.Process){
 			"backup":  func(p *sim.Process) { act(p); backedUp = true },
 			"restore": func(p *sim.Process) { act(p); w.Never("a restore of a backup", backedUp) },
 		}}

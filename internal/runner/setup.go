@@ -17,9 +17,8 @@ import (
 
 // Setup is scenarios.Setup, which has its documentation.
 type Setup struct {
+	Start
 	Workload     Workload
-	Ready        func(p *sim.Process) error
-	Script       func(s *sim.Script)
 	Actions      map[string]func(p *sim.Process)
 	Operators    int
 	Check        func() (checkers.Verdict, []checkers.Violation)
@@ -49,6 +48,12 @@ type Setup struct {
 	CatchUp      []*Replicas
 
 	sources
+}
+
+// Start has what precedes the fault phase.
+type Start struct {
+	Script func(s *sim.Script)
+	Ready  func(p *sim.Process) error
 }
 
 // sources says where the faults and the sizes of a setup come from.
