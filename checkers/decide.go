@@ -48,8 +48,14 @@ func (s *search) upToStale(operations []porcupine.Operation, stale staleAnswer, 
 			return f
 		}
 	}
-	all, _, _ := accessesOf(operations)
-	few := stale.alone(all, operations)
+	// A cas that was under way may be the source of the value until it is refused, and then the history fails only later.
+	var few []porcupine.Operation
+	known := until(operations, at)
+	all, values, _ := accessesOf(known)
+	stale, found := findStale(all, values)
+	if found {
+		few = stale.alone(all, known)
+	}
 	if few == nil {
 		few = operations
 	}

@@ -91,8 +91,15 @@ func TestChecksOfRepeatedValuesMatchPorcupine(t *testing.T) {
 		if result.Verdict != verdict {
 			t.Fatalf("seed %d: %v, want %v\n%s", seed, result, verdict, show(h))
 		}
-		if c := result.Counterexample; c != nil && porcupine.CheckOperations(kv().Porcupine, forPorcupine(c.Operations)) {
+		c := result.Counterexample
+		if c == nil {
+			continue
+		}
+		if porcupine.CheckOperations(kv().Porcupine, forPorcupine(c.Operations)) {
 			t.Fatalf("seed %d: the counterexample is linearizable: %v", seed, c)
+		}
+		if porcupine.CheckOperations(kv().Porcupine, until(operations, int64(c.Unexplained.Returned))) {
+			t.Fatalf("seed %d: the history is linearizable up to the answer that is blamed: %v\n%s", seed, c, show(h))
 		}
 	}
 	if count["Ok"] < 500 || count["stale"] < 500 || count["Illegal"] < count["stale"]+100 {
