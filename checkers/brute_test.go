@@ -276,6 +276,7 @@ func checkCounterexample(t *rapid.T, c *Counterexample, h *history.History, m mo
 	}
 	if !m.General() {
 		checkSourceIsTold(t, c, h)
+		checkNamedAreListed(t, c, h)
 	}
 	if !slices.Contains(c.Operations, c.Unexplained) {
 		t.Fatalf("the counterexample lacks the unexplained operation: %v", c)

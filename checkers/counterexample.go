@@ -29,6 +29,7 @@ type Counterexample struct {
 	Reason string
 
 	describe func(input, output any) string // nil for [models.Describe]
+	cited    uint64                         // the call of the other operation that Reason names, or 0
 }
 
 // newCounterexample returns the counterexample that consists of the needed
@@ -37,7 +38,7 @@ type Counterexample struct {
 // outcome, which makes the history no easier to linearize.
 func (m *minimizer) newCounterexample(operations []history.Operation, needed []porcupine.Operation, at int64) *Counterexample {
 	c := &Counterexample{Key: keyOf(needed)}
-	isNeeded := callsOf(needed)
+	isNeeded := callsOf(m.onlyObserved(needed, at))
 	for _, op := range operations {
 		if isNeeded[int64(op.Invoked)] {
 			c.Operations = append(c.Operations, op)
@@ -46,6 +47,7 @@ func (m *minimizer) newCounterexample(operations []history.Operation, needed []p
 			c.Unexplained = op
 		}
 	}
+	m.dropOverwritten(c)
 	addWitnesses(c, operations)
 	c.Kind, c.Reason = explain(c, operations, func() string { return m.suspect(c, operations) })
 	return c
@@ -83,6 +85,9 @@ func (c *Counterexample) Describe(op *history.Operation) string {
 		if _, reported := output.(history.Output); reported {
 			return fmt.Sprintf("%s (outcome: %v)", models.Describe(op.Input, output), op.Outcome)
 		}
+		if c.citesFailure(op) {
+			return fmt.Sprint(op.Input, " -> failed")
+		}
 		output = history.Unknown
 	}
 	if c.describe == nil {
@@ -103,9 +108,17 @@ func (c *Counterexample) String() string {
 func (c *Counterexample) Lines() string {
 	var b strings.Builder
 	const shown = 12
-	last := c.Operations
-	if hidden := len(last) - shown; hidden > 0 {
-		last = last[hidden:]
+	var last []history.Operation
+	hidden := 0
+	for _, op := range c.Operations {
+		isNamed := op.Invoked == c.cited || op.Invoked == c.Unexplained.Invoked
+		if len(c.Operations)-hidden > shown && !isNamed {
+			hidden++
+		} else {
+			last = append(last, op)
+		}
+	}
+	if hidden > 0 {
 		fmt.Fprintf(&b, "\n  (%d earlier operations)", hidden)
 	}
 	unit := timeUnit(last)

@@ -19,8 +19,7 @@ const (
 // explain returns the kind of a counterexample, and a sentence that says why
 // its answer is impossible; operations are all on its key. Only operations of
 // registers and key-value stores have kinds. The sentence is true whatever else
-// happened, and it mentions no operation that the counterexample lacks, except
-// one that failed, was refused or began after the answer.
+// happened, and it mentions no operation that the counterexample lacks: see [Counterexample.cite].
 // If there is no simple reason, suspect may return the end of the sentence.
 func explain(c *Counterexample, operations []history.Operation, suspect func() string) (kind, reason string) {
 	answer, client := answerOf(&c.Unexplained), fmt.Sprintf("client %d", c.Unexplained.Client)
@@ -49,8 +48,8 @@ func contradiction(c *Counterexample, operations []history.Operation) (kind, why
 		return "", ""
 	}
 	if found && value != "" {
-		if why := unwritten(value, &c.Unexplained, operations); why != "" {
-			return unwrittenValue, cmp.Or(impossibleSource(&c.Unexplained, operations), why)
+		if unwritten(value, &c.Unexplained, operations) {
+			return unwrittenValue, cmp.Or(impossibleSource(c, operations), ", which no client had written")
 		}
 		if why := replaced(value, c, operations); why != "" {
 			return staleValue, why
@@ -64,9 +63,9 @@ func contradiction(c *Counterexample, operations []history.Operation) (kind, why
 			continue
 		}
 		if found && function(l.write.Input) == history.Append {
-			return staleValue, fmt.Sprintf(", without %s, which had returned before", mention(l.write))
+			return staleValue, fmt.Sprintf(", without %s, which had returned before", c.cite(l.write))
 		}
-		return staleValue, fmt.Sprintf(" after %s had returned", mention(l.write))
+		return staleValue, fmt.Sprintf(" after %s had returned", c.cite(l.write))
 	}
 	return staleValue, regression(c, operations)
 }
@@ -118,20 +117,12 @@ func observedValue(op *history.Operation) (value string, found, ok bool) {
 	}
 }
 
-// unwritten explains that no operation can have written the value.
-func unwritten(value string, observer *history.Operation, operations []history.Operation) string {
-	why := ", which no client had written"
-	for i := range operations {
-		op := &operations[i]
-		if !mayWrite(op, value) || op.Invoked == observer.Invoked || op.Invoked > observer.Returned {
-			continue
-		}
-		if op.Outcome != history.Failed {
-			return ""
-		}
-		why = fmt.Sprintf(", but %s had failed", mention(op))
-	}
-	return why
+// unwritten reports whether no operation can have written the value.
+func unwritten(value string, observer *history.Operation, operations []history.Operation) bool {
+	return !slices.ContainsFunc(operations, func(op history.Operation) bool {
+		inTime := op.Invoked != observer.Invoked && op.Invoked < observer.Returned
+		return inTime && op.Outcome != history.Failed && mayWrite(&op, value)
+	})
 }
 
 // replaced explains that an operation of the counterexample had replaced the
@@ -158,7 +149,7 @@ func replaced(value string, c *Counterexample, operations []history.Operation) s
 			if function(op.Input) == history.Delete {
 				verb = "deleted"
 			}
-			return fmt.Sprintf(" after %s had %s it", mention(op), verb)
+			return fmt.Sprintf(" after %s had %s it", c.cite(op), verb)
 		}
 	}
 	return ""

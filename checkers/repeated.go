@@ -17,7 +17,7 @@ func repeated(value string, c *Counterexample, operations []history.Operation) s
 			continue
 		}
 		if once, often := composable(value, op, c, operations); often && !once {
-			return fmt.Sprintf(": %s took effect more than once", mention(op))
+			return fmt.Sprintf(": %s took effect more than once", c.cite(op))
 		}
 	}
 	return ""

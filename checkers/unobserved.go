@@ -78,7 +78,7 @@ func (e *evidence) mayShow(in history.Input, a *allowance) bool {
 	searched := 0
 	shown := slices.ContainsFunc(e.texts, func(text string) bool {
 		searched += bytesPerUnit/8 + len(text)
-		return strings.Contains(text, in.Value)
+		return text == in.Value || e.appends && strings.Contains(text, in.Value)
 	})
 	a.spend(0, searched)
 	return shown

@@ -62,45 +62,79 @@ func offeredValue(op *history.Operation) (string, bool) {
 	return "", false
 }
 
+// cite names an operation in the reason. It makes the operation a part of the counterexample, so that the reader finds it
+// there. One that was not a part has failed, was refused or began after the answer, so the violation remains.
+func (c *Counterexample) cite(op *history.Operation) string {
+	c.cited = op.Invoked
+	i, found := slices.BinarySearchFunc(c.Operations, op.Invoked, func(other history.Operation, call uint64) int {
+		return cmp.Compare(other.Invoked, call)
+	})
+	if !found {
+		c.Operations = slices.Insert(c.Operations, i, *op)
+	}
+	return mention(op)
+}
+
+// citesFailure reports whether the reason says of an operation that it had failed.
+func (c *Counterexample) citesFailure(op *history.Operation) bool {
+	return op.Outcome == history.Failed && op.Invoked == c.cited
+}
+
 // impossibleSource explains that each operation with the value of an answer has failed, was refused or came too late.
 // It returns "" if there is none, or if one of them can have stored the value.
-func impossibleSource(observer *history.Operation, operations []history.Operation) (why string) {
+func impossibleSource(c *Counterexample, operations []history.Operation) string {
+	observer := &c.Unexplained
 	shown, ok := shownValue(observer)
 	if !ok {
 		return ""
 	}
+	var source *history.Operation
+	var format string
 	for i := range operations {
 		op := &operations[i]
 		value, ok := offeredValue(op)
 		switch {
 		case !ok || value != shown, op.Invoked == observer.Invoked && function(op.Input) == history.CAS:
 		case op.Invoked > observer.Returned:
-			why = cmp.Or(why, fmt.Sprintf(" before %s began", mention(op)))
+			source, format = cmp.Or(source, op), cmp.Or(format, " before %s began")
 		case op.Outcome == history.Failed:
-			why = fmt.Sprintf(", but %s had failed", mention(op))
+			source, format = op, ", but %s had failed"
 		case refused(op.Input, op.Output):
-			why = fmt.Sprintf(", but %s was refused", mention(op))
+			source, format = op, ", but %s was refused"
 		default:
 			return ""
 		}
 	}
-	return why
+	if source == nil {
+		return ""
+	}
+	return fmt.Sprintf(format, c.cite(source))
 }
 
 // suspect returns the end of a sentence that names an operation which would explain a counterexample if it had taken
 // effect, or "". A sum or a list has no single source, so the latest operations without effect are tried.
 func (m *minimizer) suspect(c *Counterexample, operations []history.Operation) string {
-	why := impossibleSource(&c.Unexplained, operations)
+	why := impossibleSource(c, operations)
 	if why != "" {
 		return why
 	}
 	const mostTries, steps = 20, 10_000
+	// Whatever an operation had done before the last overwrite began, the answer would not show it.
+	overwritten := uint64(0)
+	for i := range operations {
+		op := &operations[i]
+		if (overwrites(op) || acknowledged(op) && mayReplace(op)) && op.Returned < c.Unexplained.Invoked {
+			overwritten = op.Invoked
+		}
+	}
 	tries := 0
 	for i := len(operations) - 1; i >= 0 && tries < mostTries && !m.expired(); i-- {
 		op := &operations[i]
 		outcome := "had failed"
 		switch {
 		case op.Invoked > c.Unexplained.Returned, op.Invoked == c.Unexplained.Invoked, function(op.Input) == history.Read:
+			continue
+		case op.Returned < overwritten:
 			continue
 		case op.Outcome == history.OK && refused(op.Input, op.Output):
 			outcome = "was refused"
@@ -116,7 +150,7 @@ func (m *minimizer) suspect(c *Counterexample, operations []history.Operation) s
 		}
 		slices.SortFunc(question, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
 		if m.check(question, steps).result == porcupine.Ok {
-			return fmt.Sprintf(", as if %s had taken effect, which %s", mention(op), outcome)
+			return fmt.Sprintf(", as if %s had taken effect, which %s", c.cite(op), outcome)
 		}
 	}
 	return ""

@@ -18,13 +18,13 @@ func TestProofShowsBothSidesOfTheConflict(t *testing.T) {
 	}{
 		{"consensus", "1 propose x B; 2 propose x C; 2 ok B; 1 ok C", `"C", but client 2 learned the decision "B"`, 2},
 		{"consensus", "1 propose x B; 2 propose x C; 2 ok B; 3 read x; 3 ok C", `after client 2 had learned the decision "B"`, 2},
-		{"consensus", "1 propose x B; 1 fail; 2 read x; 2 ok B", `client 1's proposal of "B" had failed`, 1},
+		{"consensus", "1 propose x B; 1 fail; 2 read x; 2 ok B", `client 1's proposal of "B" had failed`, 2},
 		{"cas-register", "1 cas x a b; 1 ok refused; 2 read x; 2 ok b", `client 1's cas from "a" to "b" was refused`, 2},
-		{"register", "2 read x; 2 ok b; 1 write x b; 1 ok", `before client 1's write of "b" began`, 1},
-		{"queue", "1 enqueue x a; 1 fail; 2 dequeue x; 2 ok a", `client 1's enqueue of "a" had failed`, 1},
-		{"queue", "2 dequeue x; 2 ok a; 1 enqueue x a; 1 ok", `before client 1's enqueue of "a" began`, 1},
-		{"counter", "1 add x 1; 1 ok; 1 add x 2; 1 fail; 2 read x; 2 ok 3", `as if client 1's add of 2 had taken effect, which had failed`, 2},
-		{"bank", "1 deposit x 5 a; 2 transfer x 2 a b; 2 ok refused; 1 ok; 3 read x; 3 ok a=3 b=2", `to "b" had taken effect, which was refused`, 2},
+		{"register", "2 read x; 2 ok b; 1 write x b; 1 ok", `before client 1's write of "b" began`, 2},
+		{"queue", "1 enqueue x a; 1 fail; 2 dequeue x; 2 ok a", `client 1's enqueue of "a" had failed`, 2},
+		{"queue", "2 dequeue x; 2 ok a; 1 enqueue x a; 1 ok", `before client 1's enqueue of "a" began`, 2},
+		{"counter", "1 add x 1; 1 ok; 1 add x 2; 1 fail; 2 read x; 2 ok 3", `as if client 1's add of 2 had taken effect, which had failed`, 3},
+		{"bank", "1 deposit x 5 a; 2 transfer x 2 a b; 2 ok refused; 1 ok; 3 read x; 3 ok a=3 b=2", `to "b" had taken effect, which was refused`, 3},
 	} {
 		model, _ := models.Find(c.model)
 		proof := Linearizable(t.Context(), script(t, strings.ReplaceAll(c.events, ";", "\n")), model, 0).Counterexample
