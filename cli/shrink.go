@@ -31,8 +31,16 @@ type shrunkObject struct {
 
 // String says how much smaller the run has become.
 func (s *shrunkObject) String() string {
-	text := fmt.Sprintf("Shrunk in %s from %s to %s.", printer.Duration(time.Duration(s.WallSeconds*float64(time.Second))), size(s.Before), size(s.After))
-	if size(s.Before) == size(s.After) {
+	// One count can grow while the other shrinks: with fewer faults, the clients get further.
+	before, after := size(s.Before), size(s.After)
+	switch {
+	case s.After.Operations > s.Before.Operations:
+		before, after = prose.LargeCount(s.Before.Faults, "fault"), prose.LargeCount(s.After.Faults, "fault")
+	case s.After.Faults > s.Before.Faults:
+		before, after = prose.LargeCount(s.Before.Operations, "operation"), prose.LargeCount(s.After.Operations, "operation")
+	}
+	text := fmt.Sprintf("Shrunk in %s from %s to %s.", printer.Duration(time.Duration(s.WallSeconds*float64(time.Second))), before, after)
+	if s.After.Faults >= s.Before.Faults && s.After.Operations >= s.Before.Operations {
 		text = fmt.Sprintf("It has %s, and shrinking removed none.", size(s.After))
 	}
 	if s.OutOfTime {
