@@ -56,7 +56,7 @@ func Mistakes() mistake.List[Rules] {
 		{
 			Mistake: mistake.Mistake{
 				ID:      "paxos.acceptNoCheck",
-				Summary: "an acceptor accepts a proposal with a lower ballot than it has promised: a second value can be chosen",
+				Summary: "an acceptor accepts a proposal with a lower ballot than it has promised, and lowers its promise to it: a second value can be chosen",
 				Source:  "Lamport, Paxos Made Simple, 2001, §2.2, P1a",
 				FoundBy: []string{"invariants"},
 			},

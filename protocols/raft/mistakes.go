@@ -41,7 +41,7 @@ func Mistakes() mistake.List[Rules] {
 		{
 			Mistake: mistake.Mistake{
 				ID:      "raft.voteResetSameTerm",
-				Summary: "a server also forgets its vote when it receives a RequestVote of its current term: it votes twice",
+				Summary: "a server treats a RequestVote of its current term as the start of a new term: it forgets its vote, and votes twice",
 				Source:  "Raft §5.2",
 				FoundBy: []string{"invariants"},
 			},

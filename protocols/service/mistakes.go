@@ -12,7 +12,7 @@ func Mistakes() mistake.List[Rules] {
 		{
 			Mistake: mistake.Mistake{
 				ID:      "service.retryStorm",
-				Summary: "retries have no budget: they multiply the load of a service that is overloaded, which stays so when the fault is over",
+				Summary: "retries have no budget and no backoff: they multiply the load of a service that is overloaded, which stays so when the fault is over",
 				Source:  "Bronson et al., Metastable failures in distributed systems, HotOS 2021",
 				FoundBy: []string{"objectives"},
 				Needs:   []mistake.Setting{{Parameter: "breaker", Value: "no"}, {Parameter: "capacity", Value: "150"}, {Parameter: "shedding", Value: "no"}},

@@ -57,7 +57,7 @@ func Mistakes() mistake.List[Rules] {
 		{
 			Mistake: mistake.Mistake{
 				ID:      "transaction.halfOfAcceptors",
-				Summary: "in Paxos Commit, a vote counts if less than a majority of the acceptors has it: another leader does not find it, and aborts",
+				Summary: "in Paxos Commit, less than a majority of the acceptors counts as a quorum: another leader does not find a vote, and aborts",
 				Source:  "after Gray and Lamport, Consensus on Transaction Commit, 2006",
 				FoundBy: []string{"invariants", "isolation", "effects"},
 				Needs:   []mistake.Setting{{Parameter: "commit", Value: "paxos"}},

@@ -48,7 +48,7 @@ func (n *Replica) noteAcknowledged(index uint64) {
 
 // noteConfirmation says whether the primary waits for backups before it answers a read.
 func (n *Replica) noteConfirmation() {
-	if n.heard && n.rules.Enough(n.options.Mode, len(n.view.Backups), 0) {
+	if n.heard && isEnough(n.options.Mode, len(n.view.Backups), 0) {
 		n.note("answers the read as primary, and waits for no backup")
 		return
 	}

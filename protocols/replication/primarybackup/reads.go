@@ -41,7 +41,7 @@ func (n *Replica) serveReads() {
 	if len(n.reads) == 0 || n.commit < n.viewStart {
 		return
 	}
-	answered := n.reachedByEnough(n.round, func(p *peer) uint64 { return p.round })
+	answered := n.reachedByEnough(isEnough, n.round, func(p *peer) uint64 { return p.round })
 	served := 0
 	for ; served < len(n.reads) && n.reads[served].round <= answered; served++ {
 		r := n.reads[served]

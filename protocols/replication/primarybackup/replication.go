@@ -120,7 +120,7 @@ func (n *Replica) updated(from sim.NodeID, m *Updated) {
 // advance commits the entries that enough backups have, acknowledges the view
 // when that is safe, and answers reads.
 func (n *Replica) advance() {
-	index := n.reachedByEnough(n.log.LastIndex(), func(p *peer) uint64 { return p.match })
+	index := n.reachedByEnough(n.rules.Enough, n.log.LastIndex(), func(p *peer) uint64 { return p.match })
 	if index >= n.viewStart && index > n.commit {
 		n.env.Point(committed)
 		n.apply(index)
@@ -135,7 +135,7 @@ func (n *Replica) advance() {
 
 // reachedByEnough returns the greatest number that enough backups of the view
 // have reached, according to of. The number of the primary itself is own.
-func (n *Replica) reachedByEnough(own uint64, of func(*peer) uint64) uint64 {
+func (n *Replica) reachedByEnough(enough func(Mode, int, int) bool, own uint64, of func(*peer) uint64) uint64 {
 	numbers := []uint64{own}
 	for _, p := range n.peers {
 		if slices.Contains(n.view.Backups, p.id) {
@@ -144,7 +144,7 @@ func (n *Replica) reachedByEnough(own uint64, of func(*peer) uint64) uint64 {
 	}
 	slices.SortFunc(numbers, func(a, b uint64) int { return cmp.Compare(b, a) })
 	for answered, number := range numbers { // reached by that many backups
-		if n.rules.Enough(n.options.Mode, len(n.view.Backups), answered) {
+		if enough(n.options.Mode, len(n.view.Backups), answered) {
 			return number
 		}
 	}

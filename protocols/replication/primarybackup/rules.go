@@ -4,7 +4,7 @@ package primarybackup
 // the package is mechanism. A planted mistake replaces one rule.
 type Rules struct {
 	// Enough reports whether answers from that many of the view's backups are
-	// enough to acknowledge an update, or to confirm the view before a read.
+	// enough to acknowledge an update.
 	// The next view must have a member that has every acknowledged update
 	// (Alsberg and Day 1976: two hosts must have an update before the user gets
 	// an answer).
