@@ -44,6 +44,8 @@ type Injector struct {
 	cuts    []*linkSet                      // the links that each active fault cuts
 	disks   map[sim.NodeID][]*diskCondition // faults of each disk
 	damaged []sim.NodeID                    // nodes whose disks may have lost synced data
+
+	outages outages // only of a recorded run
 }
 
 // An activeFault is a fault that has begun and not ended.
@@ -159,7 +161,7 @@ func (in *Injector) begin(i int) {
 	if e.For > 0 {
 		in.ends = e.At + e.For
 	}
-	a := &activeFault{heal: in.watch(i, e.Fault.inject(in))}
+	a := &activeFault{heal: in.watch(i, in.injectAs(event, e.Fault))}
 	in.active = append(in.active, a)
 	if e.For == 0 {
 		return
@@ -233,6 +235,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 		}
 	}
 	in.lasting = len(in.cutting(lasting))+len(down)+len(paused) > 0
+	in.noteLasting(core, lasting, slices.Concat(down, paused))
 	for _, a := range in.active {
 		a.heal()
 	}
@@ -307,7 +310,9 @@ func (in *Injector) hold(state string, node sim.NodeID, begin, end func()) (heal
 	if in.held[key]++; in.held[key] == 1 {
 		begin()
 	}
+	ended := in.addOutage(outage{holding: key})
 	return func() {
+		ended()
 		if in.held[key]--; in.held[key] == 0 {
 			end()
 		}
@@ -348,7 +353,9 @@ func (in *Injector) impose(conditions ...network.Condition) (heal func()) {
 func (in *Injector) cut(links linkSet) (heal func()) {
 	in.cuts = append(in.cuts, &links)
 	uncut := in.impose(in.cutting(links)...)
+	ended := in.addOutage(outage{links: links})
 	return func() {
+		ended()
 		in.cuts = slices.DeleteFunc(in.cuts, func(other *linkSet) bool { return other == &links })
 		uncut()
 	}

@@ -83,8 +83,9 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 		}
 		in.current, in.ends = r.entry, e.At+e.For
 		in.effects[r.entry].begun = true
-		_, noteEnd = in.note(kind, e)
-		active.heal = e.Fault.inject(in)
+		var event uint64
+		event, noteEnd = in.note(kind, e)
+		active.heal = in.injectAs(event, e.Fault)
 		in.active = append(in.active, active)
 		w.At(e.At+e.For, end)
 	})

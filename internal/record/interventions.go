@@ -20,6 +20,10 @@ type injection struct {
 	Aim   string // which operation that was: "just after its 1st write"
 	At    time.Duration
 	After uint64 // the last event before it
+
+	// Outlasted is the last time at which fault injection stopped for some servers while this fault went on, or 0.
+	Outlasted time.Duration
+	Remains   string // if only a part went on, the servers whose links stayed cut
 }
 
 // A testAction is something that a test has done between two events.
@@ -44,6 +48,13 @@ func (r *Recorder) NoteHit(event uint64, at time.Duration, aim string) {
 	hit := r.interventions.faults[event]
 	hit.Aim, hit.At, hit.After = aim, at, r.LastEvent()
 	r.interventions.faults[event] = hit
+}
+
+// NoteOutlasted says that the fault which began in an event goes on, although fault injection stops now.
+func (r *Recorder) NoteOutlasted(event uint64, remains string) {
+	lasting := r.interventions.faults[event]
+	lasting.Outlasted, lasting.Remains = r.Now(), remains
+	r.interventions.faults[event] = lasting
 }
 
 // Injection returns the fault that began in an event. It is zero if that is of no plan.
