@@ -17,6 +17,7 @@ type Focus struct {
 	Evidence map[uint64]bool // the operations that prove it, by history.Operation.Invoked
 	Asserter sim.NodeID      // whose panic or assertion it is, or 0
 	Calm     time.Duration   // when the faults have ended, or 0
+	Stalled  bool            // clients wait in vain since then
 	Load     bool            // it is about how many requests succeed, and no single one matters
 }
 

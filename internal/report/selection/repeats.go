@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
 )
 
 // A Repeat says how often a task or an action has happened that is told once.
@@ -15,6 +16,9 @@ type Repeat struct {
 	Times int
 	Last  time.Duration
 }
+
+// longSeries is from how many attempts on their differences no longer count.
+const longSeries = 10
 
 // incidental matches what differs between two attempts: times, durations and the ports of clients.
 var incidental = regexp.MustCompile(`\d\d:\d\d:\d\d[.\d]*|\b1[5-9]\d{8}[.\d]*|[\d.]+(ns|µs|ms|s)\b|\.\d+:\d{5}\b`)
@@ -61,14 +65,17 @@ func identityOfTask(t *steps.Task) string {
 // else after a crash or a write, so those begin anew.
 func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.Task) {
 	tasks, raced := service.Tasks, racing(service.Actions)
-	futile := futileAttempts(tasks)
+	futile := futileAttempts(tasks, focus)
 	identities, total := make([]string, len(tasks)), make(map[string]int)
 	for i, t := range tasks {
 		identities[i] = identityOfTask(t)
-		if futile[t] {
-			identities[i] = shapeOf(t.Head)
-		}
 		total[identities[i]]++
+	}
+	for i, t := range tasks {
+		if futile[t] && total[identities[i]] < longSeries { // otherwise it folds as it is
+			identities[i] = shapeOf(t.Head)
+			total[identities[i]]++
+		}
 	}
 	sinceWrite, sinceCrash := make(map[string]*steps.Task), make(map[string]*steps.Task)
 	for i, t := range tasks {
@@ -101,27 +108,34 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 	return kept
 }
 
-// futileAttempts returns the middle of a long series of similar requests that fail, if the run ends with one. They are
-// repetitions even if each has another name in it.
-func futileAttempts(tasks []*steps.Task) map[*steps.Task]bool {
-	const long = 10
-	var series []*steps.Task
-	for _, t := range slices.Backward(tasks) {
-		if !t.OfClient {
-			continue
+// futileAttempts returns the middle of each long series of attempts that a node makes in vain, also of several servers in
+// turn. Similar ones are repetitions even if each has another ID in it.
+func futileAttempts(tasks []*steps.Task, focus *Focus) map[*steps.Task]bool {
+	futile, series := make(map[*steps.Task]bool), make(map[sim.NodeID][]*steps.Task)
+	end := func(node sim.NodeID) {
+		attempts := series[node]
+		series[node] = nil
+		if len(attempts) < longSeries {
+			return
 		}
-		failed := t.Head != nil && t.Head.Exchange != nil && t.Head.Troubled()
-		if !failed || len(series) > 0 && shapeOf(t.Head) != shapeOf(series[0].Head) {
-			break
+		// An attempt that the violation names may have had an effect, unless all have that name.
+		isOther := func(t *steps.Task) bool { return !focus.Mentions(t.Head.Content()) }
+		allNamed := !slices.ContainsFunc(attempts, isOther)
+		for _, t := range attempts[2 : len(attempts)-1] {
+			futile[t] = allNamed || isOther(t)
 		}
-		series = append(series, t)
 	}
-	if len(series) < long {
-		return nil
+	for _, t := range tasks {
+		switch {
+		case t.Head == nil || t.Head.Exchange == nil:
+		case t.Head.Troubled(), focus.Stalled && t.Head.At >= focus.Calm: // "not the leader" need not be an error
+			series[t.Head.Node] = append(series[t.Head.Node], t)
+		case t.Head.Changes(): // a read between two attempts may only ask who leads
+			end(t.Head.Node)
+		}
 	}
-	futile := make(map[*steps.Task]bool)
-	for _, t := range series[1 : len(series)-2] {
-		futile[t] = true
+	for node := range series {
+		end(node)
 	}
 	return futile
 }

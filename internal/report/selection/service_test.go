@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/guest/requests"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
 )
 
 // A madeService is put together action by action.
@@ -94,5 +95,33 @@ func TestRepetitionThatRacesWithAWriteIsShown(t *testing.T) {
 	shown := Service(&m.Service, new(Focus), nil).Actions
 	if !slices.Contains(shown, racer.Actions[0]) || !slices.Contains(shown, racer.Actions[1]) || len(shown) > 7 {
 		t.Errorf("want the refresh around the write, and few others; got %d actions", len(shown))
+	}
+}
+
+func TestRetriesFoldAlthoughTheirIDsDiffer(t *testing.T) {
+	for name, test := range map[string]struct {
+		failed bool
+		focus  Focus
+		want   int
+	}{
+		"errors":                  {true, Focus{}, 7},
+		"one that is named":       {true, Focus{Subject: "r20"}, 8},
+		"answers in a stall":      {false, Focus{Stalled: true}, 6},
+		"answers that are of use": {false, Focus{}, 41},
+	} {
+		var m madeService
+		for i := range 40 {
+			head := m.request(fmt.Sprint("GET /?id=r", i)).Head
+			head.Peer, head.Exchange.Failed = sim.NodeID(2+i%3), test.failed
+		}
+		if test.focus.Stalled {
+			m.request("GET /?id=r40").Head.Peer = 2
+		} else {
+			m.request("PUT /").Head.Peer = 2
+		}
+		got := len(Service(&m.Service, &test.focus, nil).Actions)
+		if got != test.want {
+			t.Errorf("%s: %d requests are shown, want %d", name, got, test.want)
+		}
 	}
 }
