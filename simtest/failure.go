@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode"
@@ -46,7 +47,7 @@ func announce(t testing.TB, text string) {
 
 // report returns everything that is printed about a failure. Command may be followed by further lines.
 func report(c *triage.Case, account, what, command, page string) string {
-	return fmt.Sprintf("%s\n    %s\n%s\nRun again: %s\nPage:      %s%s", what, account, size(c), command, page, savedLine(c))
+	return fmt.Sprintf("%s\n    %s\n%s\nRun again: %s\nPage:      %s%s", what, account, size(c, account), command, page, savedLine(c))
 }
 
 // savedLine returns the last line of a report, or "" if the failure could not be saved.
@@ -63,7 +64,7 @@ func savedLine(c *triage.Case) string {
 // explained describes a failing run, and how it happened.
 func explained(r recorded) string {
 	explanation := explain.Run(r.Result, r.neighbors...)
-	text := violationText(r.Result, explanation.Headline, r.neighbors)
+	text := violationText(r.Result, fitted(explain.Titled(r.Violations[0].Checker, explanation.Headline)), r.neighbors)
 	if explanation.Needs.Heading != "" {
 		text += "\n\n" + prose.Shorten(explanation.Needs.String())
 	}
@@ -75,9 +76,17 @@ func explained(r recorded) string {
 	return readable(text)
 }
 
+// fitted cuts a long violation, unless the test is verbose, as the command that repeats a failure is.
+func fitted(violation string) string {
+	short := prose.Abridge(violation, maxViolationLines)
+	if short == violation || testing.Verbose() {
+		return violation
+	}
+	return short + ` The command "Run again" prints them.`
+}
+
 // violationText returns the first violation of a run and, if that is only a symptom, its cause.
-func violationText(r *runner.Result, violation string, neighbors []explain.Neighbor) string {
-	text := prose.Abridge(explain.Titled(r.Violations[0].Checker, violation), maxViolationLines)
+func violationText(r *runner.Result, text string, neighbors []explain.Neighbor) string {
 	if len(r.Violations) > 1 {
 		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
 	}
@@ -102,7 +111,8 @@ func described(r *runner.Result) string {
 	r = r.Planned()
 	first := r.Violations[0]
 	var b strings.Builder
-	b.WriteString(violationText(r, first.Checker+": "+first.Message, nil))
+	violation := explain.Titled(first.Checker, first.Checker+": "+first.Message)
+	b.WriteString(violationText(r, prose.Abridge(violation, maxViolationLines), nil))
 	faults := explain.UnplannedFaults(r) // those that the test itself injects
 	plan := explain.WithoutPacing(r.Plan)
 	if len(plan) > 0 {
@@ -117,8 +127,11 @@ func described(r *runner.Result) string {
 	return readable(b.String())
 }
 
-// size compares the shrunk run with the original one. Each of its lines follows a line break.
-func size(c *triage.Case) string {
+// neededFault matches an item in the list of the faults that a failure needs.
+var neededFault = regexp.MustCompile(`(?m)^ +F\d+  `)
+
+// size compares the shrunk run, which an account tells, with the original one. Each of its lines follows a line break.
+func size(c *triage.Case, account string) string {
 	s := c.Shrunk
 	if s == nil {
 		return ""
@@ -140,6 +153,8 @@ func size(c *triage.Case) string {
 			late = "\nThe budget for shrinking was used up, so a smaller run may fail too."
 		}
 	}
+	// One entry of a plan can make several pauses, and some faults come from no entry.
+	left := max(s.After.Faults, len(neededFault.FindAllString(account, -1)))
 	switch {
 	case s.Abandoned != nil:
 		return "\nNote: " + excerpt(s.Abandoned.Error())
@@ -147,10 +162,13 @@ func size(c *triage.Case) string {
 		return late
 	case c.Result.Config.Steps != nil: // whose losses and pauses are not the faults that were counted
 		return fmt.Sprintf("\nShrunk from %s to these steps, in %s.", before, prose.Count(s.Runs, "run")) + late
+	case left > s.Before.Faults:
+		after := prose.Count(left, "fault") + " and " + prose.Count(s.After.Operations, "operation")
+		return fmt.Sprintf("\nThe run has %s, after %s of shrinking.", after, prose.Count(s.Runs, "run")) + late
 	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
 		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
 	}
-	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, s.After.Faults, s.After.Operations, s.Runs) + late
+	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, left, s.After.Operations, s.Runs) + late
 }
 
 // reproName returns a file name for a failing run: the violation, the seed, the hash.

@@ -69,3 +69,23 @@ func TestSavedFileIsNamedAfterItsViolation(t *testing.T) {
 		}
 	}
 }
+
+func TestSizeAgreesWithTheNeededFaults(t *testing.T) {
+	c := longFailure()
+	c.Shrunk.After.Faults = 1
+	for before, want := range map[int]string{1: "The run has 2 faults and 12 operations", 9: "from 9 faults and 100 operations to 2 and 12"} {
+		c.Shrunk.Before.Faults = before
+		got := size(c, "needs these 2 faults\n      F1  a pause\n      F2  another")
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestOnlyAVerboseReportHasAllOfALongViolation(t *testing.T) {
+	long := strings.Repeat("line\n", 2*maxViolationLines) + "last"
+	got := fitted(long)
+	if (got == long) != testing.Verbose() || strings.Contains(got, "Run again") == testing.Verbose() {
+		t.Errorf("got\n%s", got)
+	}
+}

@@ -53,7 +53,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 
 	// The explanation needs one more run. If that is impossible, the report goes without it.
 	account := described(c.Result)
-	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c), command, savedLine(c))
+	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c, account), command, savedLine(c))
 	if host.Of(c.Result.World).HasMachines() && executor.Blocked() != nil {
 		t.Error(brief)
 		p.noteFailure(account, what, command)
@@ -85,7 +85,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
 	account = explained(run)
 	t.Error(report(c, account, what, p.commandsFor(c.Result, c.Path, command), files))
-	p.noteFailure(account+"\n"+size(c)+savedLine(c), what, command)
+	p.noteFailure(account+"\n"+size(c, account)+savedLine(c), what, command)
 	p.debug(t, c.Result, c.Path)
 }
 

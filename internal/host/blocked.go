@@ -17,12 +17,11 @@ import (
 
 // How much a report says about the goroutines of one server.
 const (
-	mostBlockedPlaces = 8
-	mostHolders       = 3
-	mostBlockedLines  = 3 // of one stack
+	mostHolders      = 3
+	mostBlockedLines = 3 // of one stack
 )
 
-func (p *inProcess) describeGoroutines() []string {
+func (p *inProcess) describeGoroutines() ([]string, int) {
 	var all []child.Goroutine
 	for _, blocked := range p.goroutines.Blocked() {
 		g := child.Goroutine{Number: blocked.Number, Reason: blocked.Reason, Stack: callstack.Frames(blocked.Stack)}
@@ -34,9 +33,9 @@ func (p *inProcess) describeGoroutines() []string {
 	return describeBlocked(all)
 }
 
-func (p *inChild) describeGoroutines() []string {
+func (p *inChild) describeGoroutines() ([]string, int) {
 	if p.binary.Native != nil {
-		return nil
+		return nil, 0
 	}
 	return describeBlocked(p.life.Goroutines()) //seedbed:allow asking the child process changes nothing outside
 }
@@ -47,6 +46,7 @@ type suspicion int
 const (
 	holdsWantedMutex suspicion = iota
 	wantsMutex
+	owesAnswer // it handles a request
 	waitsForGoroutine
 	waitsForOutside // for a time, the network or the disk
 )
@@ -60,11 +60,14 @@ type blockedGroup struct {
 }
 
 // describeBlocked returns a line for each place at which goroutines wait, and below it those about the holders of a mutex.
-func describeBlocked(all []child.Goroutine) (lines []string) {
+// The rank is the suspicion of the first line.
+func describeBlocked(all []child.Goroutine) (lines []string, rank int) {
 	groups := groupBlocked(all)
+	if len(groups) == 0 {
+		return nil, 0
+	}
 	slices.SortStableFunc(groups, func(a, b *blockedGroup) int { return cmp.Compare(a.suspicion, b.suspicion) })
-	shown := min(len(groups), mostBlockedPlaces)
-	for _, group := range groups[:shown] {
+	for _, group := range groups {
 		verb := "wait"
 		if group.size == 1 {
 			verb = "waits"
@@ -74,10 +77,7 @@ func describeBlocked(all []child.Goroutine) (lines []string) {
 			lines = append(lines, "  "+holder)
 		}
 	}
-	if shown < len(groups) {
-		lines = append(lines, "and others at "+prose.Count(len(groups)-shown, "more place"))
-	}
-	return lines
+	return lines, int(groups[0].suspicion)
 }
 
 // groupBlocked leaves out the goroutines that are merely idle, and groups the others.
@@ -92,6 +92,9 @@ func groupBlocked(all []child.Goroutine) (groups []*blockedGroup) {
 	byText := make(map[string]*blockedGroup)
 	for _, g := range all {
 		_, level := waitOf(&g)
+		if handlesRequest(&g) {
+			level = min(level, owesAnswer)
+		}
 		if holding[g.Number] {
 			level = holdsWantedMutex
 		}
@@ -114,6 +117,15 @@ func groupBlocked(all []child.Goroutine) (groups []*blockedGroup) {
 func isIdle(g *child.Goroutine) bool {
 	users, _ := framesByOwner(g.Stack, callstack.Library(g.Stack))
 	return len(users) == 0 || g.Reason == "IO wait" && hasFunction(g.Stack, "internal/poll.(*FD).Accept")
+}
+
+// handlers are the functions with which common servers call the code for a request.
+var handlers = []string{
+	"net/http.serverHandler.ServeHTTP", "net/rpc.(*service).call", "google.golang.org/grpc.(*Server).processUnaryRPC",
+}
+
+func handlesRequest(g *child.Goroutine) bool {
+	return slices.ContainsFunc(handlers, func(name string) bool { return hasFunction(g.Stack, name) })
 }
 
 func hasFunction(stack []runtime.Frame, name string) bool {

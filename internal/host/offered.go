@@ -40,8 +40,15 @@ func (a *actor) noteOffer(name string, occurs bool) {
 	}
 }
 
-// EventOfOffer returns the event in which a choice has injected an offered fault, or 0.
-func (w *Host) EventOfOffer(key choice.Key) uint64 {
+// tieToChoice notes which choice has caused the event of a pause, if the run is recorded.
+func (w *Host) tieToChoice(event uint64, key choice.Key) {
+	if w.Trace() != nil {
+		w.facts().Add(event, key)
+	}
+}
+
+// EventOfChoice returns the event in which a choice has injected an offered fault or a pause, or 0.
+func (w *Host) EventOfChoice(key choice.Key) uint64 {
 	for _, e := range w.Trace().Events {
 		if e.Kind == engine.FaultEvent && w.facts().ByEvent[e.ID] == key {
 			return e.ID

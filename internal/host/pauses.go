@@ -19,6 +19,9 @@ type pauses struct {
 	topics map[cause]*events // by what has happened
 	last   *events           // those of the event that came last
 	points map[string]*uint64
+
+	// The choices of the latest brief pause, and of the latest one at a rare call site.
+	brief, rare choice.Key
 }
 
 // A cause is a kind of event: "start", "timer" or the sender of a message, and its step.
@@ -71,6 +74,7 @@ func (p *pauses) next(what string) (point uint64, pause int64) {
 	if !choice.Occurs(p.source, &e.topic, first, p.rate) {
 		return 0, 0
 	}
+	p.brief = choice.Key{Domain: e.topic.Domain, Subject: e.topic.Subject, Index: first}
 	point = 1 + p.source.Choose(&e.topic, first+1, 1<<bits.Len64(*e.points))
 	const microsecond, longest = 1000, 15 // 16 ms
 	if length := p.source.Choose(&e.topic, first+2, longest+1); length > 0 {

@@ -293,7 +293,8 @@ func (p *linuxProgram) notePause(who, before string) {
 	if p.pause > 0 {
 		text = fmt.Sprintf("a %s pauses for %v", who, p.pause)
 	}
-	p.host.Record(p.LocalNow(), engine.FaultEvent, p.host.Cause(), p.ID(), 0, text+", before "+before, "")
+	event := p.host.Record(p.LocalNow(), engine.FaultEvent, p.host.Cause(), p.ID(), 0, text+", before "+before, "")
+	p.host.tieToChoice(event, p.pauses.brief)
 }
 
 // Send implements [linux.Host].

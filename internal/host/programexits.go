@@ -120,11 +120,12 @@ func (s watchedServer) Record() *crashloop.Record {
 }
 
 // BlockedGoroutines returns lines that say where the goroutines of a machine or a Go program wait, and who holds the
-// mutexes that they want. It returns nil for other nodes, and does not change the run.
-func (w *Host) BlockedGoroutines(id int) []string {
-	p, ok := w.actor(engine.NodeID(id)).program.(interface{ describeGoroutines() []string })
+// mutexes that they want. It returns nil for other nodes, and does not change the run. The lower the rank, the more
+// likely the lines show why there is no progress.
+func (w *Host) BlockedGoroutines(id int) (lines []string, rank int) {
+	p, ok := w.actor(engine.NodeID(id)).program.(interface{ describeGoroutines() ([]string, int) })
 	if !ok {
-		return nil
+		return nil, 0
 	}
 	return p.describeGoroutines()
 }

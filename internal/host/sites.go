@@ -55,6 +55,7 @@ func (p *linuxProgram) Rare(site, pass uint64) int64 {
 		return 0
 	}
 	fault.hit()
+	p.pauses.rare = choice.Key{Domain: topic.Domain, Subject: topic.Subject, Index: pass - 1}
 	return int64(length)
 }
 
@@ -67,6 +68,7 @@ func (p *linuxProgram) notePreemption(length time.Duration, stack []runtime.Fram
 	for _, f := range stack[:min(len(stack), depth)] {
 		calls = append(calls, fmt.Sprintf("%s (%s:%d)", path.Base(f.Function), path.Base(f.File), f.Line))
 	}
-	p.NoteEffect("preempt", fmt.Sprintf("pauses a goroutine for %v in %s",
+	event := p.NoteEffect("preempt", fmt.Sprintf("pauses a goroutine for %v in %s",
 		length.Round(time.Microsecond), strings.Join(calls, ", called by ")))
+	p.host.tieToChoice(event, p.pauses.rare)
 }
