@@ -30,14 +30,14 @@ func drawHuntSpec(t *rapid.T) store.HuntSpec {
 }
 
 // A new field of a run or a hunt must become part of its description, or be listed here as one that changes no result.
-// Sabotage does, but such a hunt is never saved or shared. The hunt that is made from a description has isPart.
+// Sabotage, Script, KeepLimits and LowLimits do, but such a run is never saved or shared. The hunt that is made from a description has isPart.
 func TestSpecsHaveEveryField(t *testing.T) {
 	for _, c := range []struct {
 		of, spec reflect.Type
 		others   string
 	}{
 		{reflect.TypeFor[runner.Config](), reflect.TypeFor[runspec.RunSpec](),
-			"Source Record Calls Cover Decisions Monitor Sweep"},
+			"Source Record Calls Cover Decisions Monitor Sweep Script KeepLimits LowLimits"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
 				"Test resumable"},

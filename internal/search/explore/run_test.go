@@ -52,7 +52,7 @@ func TestSlowRunIsNotStuck(t *testing.T) {
 	s := runner.New("slow", func(w *sim.World) runner.Setup {
 		w.Serve("server", func(p *sim.Process) {
 			for time.Since(began) < 2*stuckAfter { //seedbed:allow the run must take this long
-				p.Sleep(time.Nanosecond)
+				p.Sleep(10 * time.Nanosecond) // with less, virtual time would count as standing still
 			}
 		})
 		return runner.Setup{}
@@ -71,7 +71,7 @@ func busy(handled func()) *runner.Scenario {
 		w.Serve("server", func(p *sim.Process) {
 			for {
 				handled()
-				p.Sleep(time.Nanosecond)
+				p.Sleep(10 * time.Nanosecond) // with less, virtual time would count as standing still
 			}
 		})
 		return runner.Setup{Span: time.Hour, Faults: "calm"}
