@@ -274,6 +274,9 @@ func checkCounterexample(t *rapid.T, c *Counterexample, h *history.History, m mo
 	if linearizable(c.Operations, model) {
 		t.Fatalf("the counterexample is linearizable: %v\n%s", c, show(h))
 	}
+	if !strings.Contains(c.Confirmation, "confirms") {
+		t.Fatalf("the counterexample is not confirmed: %v\n%s", c, show(h))
+	}
 	if !m.General() {
 		checkSourceIsTold(t, c, h)
 		checkNamedAreListed(t, c, h)

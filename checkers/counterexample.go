@@ -27,6 +27,9 @@ type Counterexample struct {
 	Kind string
 	// Reason says in one sentence why the answer is impossible.
 	Reason string
+	// Confirmation says in one sentence whether Porcupine has confirmed a violation of linearizability. It is "" for
+	// other violations.
+	Confirmation string
 
 	describe func(input, output any) string // nil for [models.Describe]
 	cited    uint64                         // the call of the other operation that Reason names, or 0
@@ -104,7 +107,7 @@ func (c *Counterexample) String() string {
 	return c.Reason + c.Lines()
 }
 
-// Lines returns the operations, each after a line break.
+// Lines returns the operations and the confirmation, each after a line break.
 func (c *Counterexample) Lines() string {
 	var b strings.Builder
 	const shown = 12
@@ -124,6 +127,9 @@ func (c *Counterexample) Lines() string {
 	unit := timeUnit(last)
 	for i := range last {
 		fmt.Fprintf(&b, "\n  %s", c.line(&last[i], unit))
+	}
+	if c.Confirmation != "" {
+		b.WriteString("\n  " + c.Confirmation)
 	}
 	return b.String()
 }

@@ -32,6 +32,7 @@ func Example() {
 	//   client 1: write x "old"  [0s, 500µs]
 	//   client 1: write x "new"  [2ms, 2.5ms]
 	//   client 2: read x -> "old"  [3ms, 3.5ms]
+	//   Porcupine confirms this violation.
 }
 
 // An acknowledged write is lost.

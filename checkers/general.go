@@ -27,8 +27,8 @@ func checkGenerally(ctx context.Context, a *allowance, h *history.History, model
 			return decision != porcupine.Unknown
 		})
 		if shortest != nil {
-			result.Verdict, result.Counterexample = Violated, explainGenerally(ctx, model, *shortest, h.Operations())
-			return result
+			// The operations of the counterexample may need the state that earlier ones have left.
+			return result.confirmed(ctx, model, explainGenerally(ctx, model, *shortest, h.Operations()), shortest.begun())
 		}
 	}
 	for _, operations := range left {

@@ -137,7 +137,8 @@ func TestCounterexampleForAnOwnModelIsShort(t *testing.T) {
 	h.Return(h.Invoke(2, 0, history.Input{F: history.Read}), 0, history.OK, history.Output{Value: "0", Found: true})
 	want := `read -> "0", although the state was "1"
   client 1: write "1"  [event 39, event 40]
-  client 2: read -> "0"  [event 41, event 42]`
+  client 2: read -> "0"  [event 41, event 42]
+  Porcupine confirms this violation.`
 	if got := Linearizable(t.Context(), h, general(register), 0).Counterexample; got.String() != want {
 		t.Errorf("got %v, want %s", got, want)
 	}

@@ -33,15 +33,20 @@ type generalExplainer struct {
 	last  int
 }
 
+// begun returns the operations that were called before the search got stuck, with their later answers.
+func (f generalFailure) begun() []porcupine.Operation {
+	return slices.DeleteFunc(slices.Clone(f.operations), func(op porcupine.Operation) bool {
+		return op.Call > f.stuck && op.Return > f.stuck
+	})
+}
+
 // explainGenerally returns a counterexample for operations that are not linearizable:
 // the first answer that is impossible, the states in which it would have been given, and
 // the few operations that contradict it.
 func explainGenerally(ctx context.Context, model models.Model, f generalFailure, all []history.Operation) *Counterexample {
 	// The explanation begins by repeating the search, however long that was.
 	e := &generalExplainer{orderSearch: newOrderSearch(limited(ctx, f.work+minimizerWork), model), left: minimizerSteps}
-	e.begun = slices.DeleteFunc(slices.Clone(f.operations), func(op porcupine.Operation) bool {
-		return op.Call > f.stuck && op.Return > f.stuck
-	})
+	e.begun = f.begun()
 	sorted.StableFunc(e.begun, func(a, b porcupine.Operation) int { return cmp.Compare(a.Return, b.Return) })
 	for i, op := range e.begun {
 		if op.Return == f.stuck {

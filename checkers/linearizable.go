@@ -21,6 +21,7 @@ type LinearizabilityResult struct {
 	Keys           int             // keys with at least one operation that may have taken effect
 	Undecided      []string        // if the verdict is unknown: the keys for which the budget ran out
 	Counterexample *Counterexample // if the verdict is violated
+	Dispute        string          // if the verdict is unknown because Porcupine disagrees: how it does
 }
 
 // firstSteps is the number of steps per operation that each key gets at first.
@@ -39,7 +40,8 @@ func times(steps, factor int) int { return min(steps, math.MaxInt/max(factor, 1)
 // The check stops when ctx ends, or when budget, in real time, is used up; 0 means no
 // limit. The verdict is then unknown, unless a counterexample has been found. If several
 // keys are not linearizable, the counterexample is for the one with the fewest
-// operations. Minimizing it may take a little longer than budget.
+// operations. Minimizing it may take a little longer than budget. Porcupine is then asked
+// to confirm it, and if Porcupine disagrees, the verdict is unknown.
 //
 // Linearizable panics if the model does not accept the history: see
 // [models.Model.Accepts].
@@ -81,8 +83,8 @@ func checkWithin(ctx context.Context, a *allowance, h *history.History, model mo
 	for s, steps := newSearch(a, model), firstSteps; len(left) > 0 && !a.expired(); steps = times(steps, 10) {
 		shortest, undecided := s.decideAll(h.Operations(), left, steps)
 		if shortest != nil {
-			result.Verdict, result.Counterexample = Violated, minimize(ctx, model, *shortest, h.Operations())
-			return result
+			c := minimize(ctx, model, *shortest, h.Operations())
+			return result.confirmed(ctx, model, c, forSecondOpinion(c.Operations, model))
 		}
 		left = undecided
 	}
@@ -166,6 +168,9 @@ func (r LinearizabilityResult) String() string {
 		}
 		return fmt.Sprintf("not linearizable (key %q, one of %d)", r.Counterexample.Key, r.Keys)
 	case Unknown:
+		if r.Dispute != "" {
+			return "undecided: " + r.Dispute
+		}
 		return fmt.Sprintf("undecided: out of time for %d of %s (%s)", len(r.Undecided), prose.Count(r.Keys, "key"),
 			quoted(r.Undecided))
 	default:

@@ -61,6 +61,9 @@ func newSearch(a *allowance, model models.Model) *search {
 	return s
 }
 
+// entryOverhead is the bytes of an entry in the cache of Porcupine, with a short state.
+const entryOverhead = 200
+
 // step counts a step of the model. After the limit no operation fits any more,
 // which soon ends Porcupine's search.
 func (s *search) step(state, input, output any) (bool, any) {
@@ -79,10 +82,9 @@ func (s *search) step(state, input, output any) (bool, any) {
 	after = s.canonical(after)
 	s.spend(1, sizeOf(state))
 	if fits { // Porcupine remembers the state with the set of operations so far
-		const overhead = 200 // bytes of an entry and of a short state
 		bytes := len(s.marked)/8 + sizeOf(after)
 		s.spend(1, bytes)
-		s.entry = int64(overhead + bytes)
+		s.entry = int64(entryOverhead + bytes)
 		s.kept += s.entry
 	}
 	return fits, after

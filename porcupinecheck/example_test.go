@@ -31,4 +31,5 @@ func Example() {
 	// not linearizable: next -> 2, although the state was 2
 	//   client 1: next -> 2  [5, 20]
 	//   client 2: next -> 2  [30, 40]
+	//   Porcupine confirms this violation.
 }

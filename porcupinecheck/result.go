@@ -59,6 +59,9 @@ func (r *Result) summary() string {
 	case checkers.Violated:
 		return "not linearizable"
 	default:
+		if r.checked.Dispute != "" {
+			return r.checked.String()
+		}
 		return fmt.Sprintf("undecided: out of time for %d of %s", len(r.checked.Undecided), prose.Count(r.checked.Keys, "partition"))
 	}
 }
@@ -76,7 +79,7 @@ func (r *Result) proofText() string {
 		line := fmt.Sprintf("client %d: %s  [%d, %d]  %s", op.ClientId, text, op.Call, op.Return, r.metadata(op))
 		lines = append(lines, strings.TrimSpace(line))
 	}
-	return strings.Join(lines, "\n  ")
+	return strings.Join(append(lines, r.checked.Counterexample.Confirmation), "\n  ")
 }
 
 func (r *Result) metadata(op porcupine.Operation) string {

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,9 +21,21 @@ const checkSteps, stepsPerOperation = 30_000_000, 500
 
 // Linearizable is scenarios.Linearizable, which has its documentation.
 func Linearizable[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
-	m, own := any(model).(models.Model)
+	return linearizableBy(checkers.LinearizableInSteps, w, model)
+}
+
+// Porcupine is scenarios.Porcupine, which has its documentation.
+func Porcupine[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
+	return linearizableBy(checkers.Porcupine, w, model)
+}
+
+// A linearizabilityCheck decides a history within a number of steps.
+type linearizabilityCheck func(context.Context, *history.History, models.Model, int64) checkers.LinearizabilityResult
+
+func linearizableBy(check linearizabilityCheck, w *sim.World, model any) func() (checkers.Verdict, []checkers.Violation) {
+	m, own := model.(models.Model)
 	if !own {
-		m = builtInModel(any(model).(string))
+		m = builtInModel(model.(string))
 	}
 	results := checkResultsOf((*engine.World)(w))
 	results.model = m
@@ -37,7 +50,10 @@ func Linearizable[Model string | models.Model](w *sim.World, model Model) func()
 	found := results.add()
 	return func() (checkers.Verdict, []checkers.Violation) {
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
-		result := checkers.LinearizableInSteps(w.Context(), w.History(), m, steps)
+		result := check(w.Context(), w.History(), m, steps)
+		if result.Dispute != "" {
+			results.Undecided(result.Dispute)
+		}
 		*found = result.Violations()
 		return result.Verdict, *found
 	}

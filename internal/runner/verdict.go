@@ -118,10 +118,13 @@ func addCounterexamples(found []checkers.Violation) {
 func omitRepeatedLines(found []checkers.Violation) {
 	lines := ""
 	for i := range found {
-		if c := found[i].Counterexample; c != nil && c.Lines() == lines {
+		c := found[i].Counterexample
+		switch {
+		case c == nil:
+		case c.Lines() == lines:
 			found[i].Message = strings.TrimSuffix(found[i].Message, lines)
-		} else if c != nil {
-			lines = c.Lines()
+		default:
+			lines = strings.TrimSuffix(c.Lines(), "\n  "+c.Confirmation)
 		}
 	}
 }
