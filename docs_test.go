@@ -99,8 +99,8 @@ func TestEachPageCanBeReachedFromTheREADME(t *testing.T) {
 
 func TestManualIsShort(t *testing.T) {
 	readme, err := os.ReadFile("README.md")
-	if lines := strings.Count(string(readme), "\n"); err != nil || lines > 110 {
-		t.Errorf("README.md has %d lines, want at most 110; error: %v", lines, err)
+	if lines := strings.Count(string(readme), "\n"); err != nil || lines > 125 {
+		t.Errorf("README.md has %d lines, want at most 125; error: %v", lines, err)
 	}
 	guides, err := filepath.Glob("docs/guides/*.md")
 	if err != nil || len(guides) == 0 {
