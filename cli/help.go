@@ -42,7 +42,7 @@ func withoutLines(text, word string) string {
 // firstHunt is the example in the help of the program.
 func (a *app) firstHunt() string {
 	if _, err := runner.Find(a.scenarios, "raft"); err == nil {
-		return "To find a bug that is injected into Raft:\n\n  seedbed hunt raft --mistake raft.staleLeaderRead"
+		return "To find a bug that is injected into Raft:\n\n  seedbed hunt raft --mistake raft.staleLeaderRead --faults network"
 	}
 	return "To find a run that fails:\n\n  seedbed hunt raft"
 }

@@ -48,7 +48,7 @@ saves it in a repro file for the replay command. The result does not depend on
 the number of cores.
 
 Ctrl-C ends a hunt and prints what it has found.`, defaultSeeds),
-		Example: `  seedbed hunt raft --mistake raft.staleLeaderRead
+		Example: `  seedbed hunt raft --mistake raft.staleLeaderRead --faults network
   seedbed hunt raft --seeds 100000
   seedbed hunt raft --for 10m --faults chaos --keep-going
   seedbed hunt raft --mistake raft.voteNotPersisted --strategy pct

@@ -26,7 +26,7 @@ may be another run.`,
 		Example: `  seedbed run raft --seed 42
   seedbed run raft --seed 42 --faults chaos --nodes 3 --trace run.txt
   seedbed run raft --seed 7 --faults plan.json --set operations=50
-  seedbed run raft --seed 0 --mistake raft.staleLeaderRead --explain --html run.html`,
+  seedbed run raft --seed 18 --mistake raft.staleLeaderRead --explain --html run.html`,
 		Args: one("a scenario", "seedbed run raft"),
 		RunE: func(c *cobra.Command, args []string) error {
 			scenario, config, err := flags.resolve(a, args[0])

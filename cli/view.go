@@ -34,7 +34,7 @@ The page is one file, which can be mailed or attached to a CI run.
   seedbed view claim:figure-8
   seedbed view claim:figure-8 --correct
   seedbed view raft --seed 42 --faults chaos
-  seedbed view raft --seed 0 --mistake raft.staleLeaderRead --html run.html`,
+  seedbed view raft --seed 18 --mistake raft.staleLeaderRead --html run.html`,
 		Args: one("a repro file or a scenario", "seedbed view raft"),
 		RunE: func(c *cobra.Command, args []string) error {
 			inner := run

@@ -6,10 +6,10 @@
 // It exits with 0 if all of that has happened, and writes only to a temporary directory. With arguments it is the
 // command seedbed for Raft, which it first builds from the directory command. These commands make its steps:
 //
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --seeds 200
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --seeds 200
+//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead
 //	go run ./examples/raft replay FILE --explain --html failure.html
-//	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --mistake raft.staleLeaderRead --seed SEED
+//	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead --seed SEED
 //
 // It is the first thing that a newcomer compiles, so it imports the stages of a hunt, and not the whole command. Those
 // are internal packages. To start a program of your own, copy the directory command, or examples/mystore.
@@ -108,10 +108,10 @@ func tour(ctx context.Context, output io.Writer) error {
 	return nil
 }
 
-// onCluster configures three servers with fixed timeouts, whose reports are short. The mistake may be "".
+// onCluster configures three servers with fixed timeouts and few snapshots, whose reports are short. The mistake may be "".
 func onCluster(mistake string) runner.Config {
 	return runner.Config{
-		Parameters: map[string]string{"nodes": "3", "tuning": "fixed"},
+		Parameters: map[string]string{"nodes": "3", "tuning": "fixed", "snapshot": "50"},
 		Mistake:    mistake,
 		Mixed:      true, // as in the command, so that a seed is the same run there
 	}

@@ -68,7 +68,7 @@ func Mistakes() mistake.List[Rules] {
 		{
 			Mistake: mistake.Mistake{
 				ID:      "raft.staleLeaderRead",
-				Summary: "a leader answers reads without asking a quorum: a deposed or newly elected leader returns stale values",
+				Summary: "a leader answers reads without asking a quorum: a deposed leader returns stale values",
 				Source:  "Raft §8; etcd#741",
 				FoundBy: []string{"linearizability"},
 			},

@@ -39,7 +39,7 @@ func (n *Node) read(from sim.NodeID, m *Read) {
 	switch {
 	case n.role != leader:
 		n.redirect(from)
-	case !n.rules.ConfirmLeadership:
+	case !n.rules.ConfirmLeadership && n.committedInTerm():
 		n.note("answers the read from its own state")
 		n.answer(from, m.Query)
 	case n.options.Reads == ReadLog:

@@ -45,7 +45,7 @@ type Rules struct {
 	MayCommit func(entryTerm, currentTerm uint64) bool
 
 	// ConfirmLeadership makes a leader check that it has not been deposed before
-	// it answers a read (§8).
+	// it answers a read (§8). Without it, only a leader that has not yet committed an entry of its term holds reads back.
 	ConfirmLeadership bool
 
 	// CommitBeforeReads makes a new leader commit an entry of its own term

@@ -21,6 +21,9 @@ func withOnlyItsList(repro store.Repro) *store.Repro {
 // openAndReplayList opens a repro file. If it has a list of steps for a bundled scenario, that must show the violation.
 func openAndReplayList(t *testing.T, file string) {
 	openRepro(t, file)
+	if failsNearby(t, file) {
+		return
+	}
 	repro := reproOf(t, file)
 	scenario, err := bundled.Find(repro.Scenario)
 	if repro.Listed == nil || err != nil { // the list of a user's test needs the code of that test

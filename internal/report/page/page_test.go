@@ -113,7 +113,7 @@ func (r *runData) told() string {
 
 func TestPageTellsWhatLedToTheViolation(t *testing.T) {
 	for mistake, want := range map[string][]string{
-		"raft.staleLeaderRead": {"fault partition", "role leader of term 2", "role leader of term 3", "invoke read x", "deliver Reply", "return"},
+		"raft.staleLeaderRead": {"fault partition", "role leader of term 1", "role leader of term 2", "invoke read x", "deliver Reply", "return"},
 		"raft.commitOldTerm":   {"role leader of term 6", "deliver RequestVoteReply", "violation"},
 		"saga.compLost":        {"note log asks shipping to hold 1 van for order 1.1", "crash", "deliver Publish"},
 		"service.retryStorm":   {"invoke page", "deliver Request"},
