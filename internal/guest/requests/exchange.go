@@ -18,13 +18,13 @@ const Never = time.Duration(math.MaxInt64)
 
 // An Exchange is a request with its answer. Nodes are their numbers.
 type Exchange struct {
-	Protocol       string // "HTTP/1.1", "HTTP/2", "gRPC" or "Redis"
+	Protocol       string // "HTTP/1.1", "HTTP/2", "gRPC", "net/rpc" or "Redis"
 	Client, Server int
 	Request        *Message // nil if the server has sent a message by itself, as to a subscriber
 	Answer         *Message // nil if the server has sent none
 
 	Safe   bool // the request has changed nothing, as far as its method or its answer says
-	Failed bool // the answer is an error: a status from 400 on, or one of gRPC or Redis
+	Failed bool // the answer is an error: a status from 400 on, or one of gRPC, net/rpc or Redis
 
 	Routine  bool // servers send it all the time to watch each other, whatever their clients do
 	Greets   bool // a library sends it on each new connection

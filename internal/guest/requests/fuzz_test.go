@@ -19,7 +19,7 @@ func (t transcript) Wrote(data []byte) { *t.text = append(*t.text, data...) }
 
 // Whatever two programs say, the events are short lines that are safe for a terminal.
 func FuzzConnection(f *testing.F) {
-	for _, d := range slices.Concat(http1Dialogues, http2Dialogues, redisDialogues) {
+	for _, d := range slices.Concat(http1Dialogues, http2Dialogues, redisDialogues, rpcDialogues) {
 		var said [2][]byte
 		w := newWire(1 << 16)
 		for s := range w.taps {

@@ -129,6 +129,9 @@ func (h *http1) takeRequest(s *stream) bool {
 	}
 	method := words[0]
 	x := s.beginRequest(words[2], method, clip(words[1]), p.head)
+	if method == "CONNECT" && words[1] == rpcPath {
+		x.Safe, x.Greets = true, true
+	}
 	h.waiting = append(h.waiting, http1Request{x, method, method == "CONNECT" || p.head.get("upgrade") != ""})
 	p.message = x.Request
 	return p.beginBody(s, fromClient)

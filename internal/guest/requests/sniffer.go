@@ -18,6 +18,8 @@ func (sniffer) step(s *stream, _ side) bool {
 	case data[0] == handshakeRecord && data[1] == 3 && s.layers < maxLayers: // 3 is the major version
 		s.decoder = newTLS(s)
 		return true
+	case mayBeginRPC(data[0]):
+		return s.sniffRPC()
 	case len(data) > maxLine && bytes.IndexByte(data[:maxLine], '\n') < 0, data[0] != '*' && !isCapital(data[0]):
 		return s.stop()
 	}

@@ -125,3 +125,23 @@ func TestRetriesFoldAlthoughTheirIDsDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestVotesAreShownBeforeHeartbeats(t *testing.T) {
+	var m madeService
+	var votes []*steps.Action
+	for i := range 300 {
+		task := m.request("Raft.Append")
+		task.OfClient = false
+		call := task.Head.Exchange
+		call.Protocol, call.Asked.Body = "net/rpc", fmt.Sprint("{Term:", i, "}")
+		if i < 30 {
+			call.Asked.Title, votes = "Raft.Vote", append(votes, task.Head)
+		}
+	}
+	shown := Service(&m.Service, &Focus{}, nil)
+	for _, a := range votes {
+		if !slices.Contains(shown.Actions, a) {
+			t.Errorf("not shown: %s", a.Content())
+		}
+	}
+}

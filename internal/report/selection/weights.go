@@ -25,6 +25,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	relevance := relevanceOf(actions, focus)
 	seen := make(map[string]int)
 	intact := intactRedis(actions)
+	rare := rareCalls(actions)
 	harmed := slices.ContainsFunc(actions, harmsFiles)
 	for _, a := range actions {
 		shape := shapeOf(a)
@@ -47,6 +48,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
 		add(freesLocks(a), decisive)
+		add(rare[a], strong)
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
@@ -60,6 +62,26 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	foldStarts(actions, weights)
 	weighLosses(actions, focus, weights)
 	return weights
+}
+
+// rareCalls returns the calls of net/rpc that a server has received from another, unless their method is the most common one.
+// That is the heartbeat, and the others are votes, snapshots and the like.
+func rareCalls(actions []*steps.Action) map[*steps.Action]bool {
+	calls, most := make(map[string][]*steps.Action), 0
+	for _, a := range actions {
+		if a.Kind == steps.Asks && a.Exchange.Protocol == "net/rpc" && a.Exchange.Received && !a.Task.OfClient {
+			method := a.Exchange.Asked.Title
+			calls[method] = append(calls[method], a)
+			most = max(most, len(calls[method]))
+		}
+	}
+	rare := make(map[*steps.Action]bool)
+	for _, ofMethod := range calls {
+		for _, a := range ofMethod {
+			rare[a] = len(ofMethod) < most
+		}
+	}
+	return rare
 }
 
 func isRoutine(a *steps.Action) bool {
