@@ -165,8 +165,11 @@ func size(c *triage.Case, account string) string {
 	case left > s.Before.Faults:
 		after := prose.Count(left, "fault") + " and " + prose.Count(s.After.Operations, "operation")
 		return fmt.Sprintf("\nThe run has %s, after %s of shrinking.", after, prose.Count(s.Runs, "run")) + late
-	case s.Before.Faults == s.After.Faults && s.Before.Operations == s.After.Operations:
-		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", before, prose.Count(s.Runs, "run")) + late
+	case left == s.Before.Faults && s.After.Operations >= s.Before.Operations:
+		after := prose.Count(left, fault) + " and " + prose.Count(s.After.Operations, "operation")
+		return fmt.Sprintf("\nThe run has %s. Shrinking removed none in %s.", after, prose.Count(s.Runs, "run")) + late
+	case s.After.Operations > s.Before.Operations: // with fewer faults, the clients can get further
+		return fmt.Sprintf("\nShrunk from %s to %d, in %d runs.", prose.Count(s.Before.Faults, fault), left, s.Runs) + late
 	}
 	return fmt.Sprintf("\nShrunk from %s to %d and %d, in %d runs.", before, left, s.After.Operations, s.Runs) + late
 }

@@ -55,6 +55,20 @@ func TestReportHasLessThanFiftyLines(t *testing.T) {
 	}
 }
 
+func TestShrinkingClaimsNoGrowth(t *testing.T) {
+	for after, want := range map[shrinker.Size]string{
+		{Faults: 2, Operations: 102}:   "Shrunk from 100 faults to 2, in",
+		{Faults: 102, Operations: 5}:   "The run has 102 faults and 5 operations, after",
+		{Faults: 100, Operations: 102}: "The run has 100 faults and 102 operations. Shrinking removed none",
+	} {
+		c := longFailure()
+		c.Shrunk.After = after
+		if got := size(c, ""); !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestSavedFileIsNamedAfterItsViolation(t *testing.T) {
 	r := &store.Repro{RunSpec: runspec.RunSpec{Seed: 42}, TraceHash: 0xfedcba9876543210}
 	for _, c := range []struct{ checker, kind, want string }{

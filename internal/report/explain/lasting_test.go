@@ -35,7 +35,8 @@ func TestFaultIsToldAsEndingOnlyIfItEnds(t *testing.T) {
 		seen := make(map[bool]bool)
 		for seed := range uint64(20) {
 			r := stalledWith(t, fault, seed, runner.Setup{Groups: func() [][]sim.NodeID { return [][]sim.NodeID{{1, 2, 3}} }})
-			story := explain.Run(r).Story()
+			report := explain.Run(r)
+			story := report.Headline + report.Story() + explain.Named(r, r.Plan)
 			core := r.Violations[0].Message
 			lasts := !strings.Contains(core, "for a, ")
 			switch fault.(type) {
@@ -51,6 +52,9 @@ func TestFaultIsToldAsEndingOnlyIfItEnds(t *testing.T) {
 			episodes := explain.Episodes(r)
 			if len(episodes) != 1 || (episodes[0].Ended == 0) != lasts {
 				t.Fatalf("%v: %s\nhas the episodes %+v", fault, core, episodes)
+			}
+			if lasts != strings.Contains(story, "never end") {
+				t.Fatalf("%v: %s\n%s", fault, core, story)
 			}
 			if lasts && strings.Contains(story, "until fault injection stops") {
 				t.Fatalf("%v: %s\n%s", fault, core, story)
