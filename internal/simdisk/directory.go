@@ -22,7 +22,7 @@ func (n *Inode) Entry(name string) *Inode { return n.entries[name] }
 // Names returns the names in a directory, sorted.
 func (n *Inode) Names() []string {
 	var names []string
-	for name := range n.entries { //seedbed:allow the names are sorted below
+	for name := range n.entries {
 		names = append(names, name)
 	}
 	slices.Sort(names)
