@@ -31,7 +31,7 @@ func TestFailuresGuide(t *testing.T) {
 
 	p.run(t, dir, "SEEDBED_REPLAY=* go test *", 1, "It is the run that was saved")
 	p.take(t, "SEEDBED_WRITE_TEST=*") // TestScriptsGuide runs it
-	p.take(t, "seedbed serve *") // the tests in a browser run it
+	p.take(t, "seedbed serve *")      // the tests in a browser run it
 
 	// Delve stops where the server gets the first write of the report for the second time.
 	run(t, dir, installDelve, 0)
