@@ -21,7 +21,8 @@ func (p *property) answerPlayground(t testing.TB, repro *store.Repro) error {
 	if !replay.SameViolation && !requested(t).AnyWorld {
 		return nil
 	}
-	session, err := whatif.Open(t.Context(), p.triage(t).Shrink, repro, replay.Result, p.pathOfChangedRun)
+	reported := p.asList(t, replay.Result.Listed())
+	session, err := whatif.Open(t.Context(), p.triage(t).Shrink, repro, reported, p.pathOfChangedRun)
 	if err != nil {
 		return err
 	}

@@ -159,7 +159,7 @@ func TestBadRequestsGetErrors(t *testing.T) {
 	lines := bufio.NewReader(fromSession)
 	for request, want := range map[string]string{
 		"{\n":                                      "unexpected end",
-		`{"edits":[{"do":"fly","node":1}]}`:        "want remove, deliver",
+		`{"edits":[{"do":"fly","node":1}]}`:        "want list, remove",
 		`{"edits":[{"do":"crash","node":9}]}`:      "change 1: the run has no such thing",
 		`{"edits":[{"do":"drop","event":99999}]}`:  "no such thing",
 		`{"edits":[{"do":"remove","fault":"no"}]}`: "no such thing",

@@ -121,7 +121,9 @@ function drawChanges() {
     drawList('not-tested', 'Not tested', (now.notTested ?? []).map(text => html('li', {}, html('span', { class: 'change' }, text)))),
   ])
   for (const list of viewer.slots.side.querySelectorAll('#deeds')) list.scrollTop = list.scrollHeight
-  fill(offers, edits.length > 0 && [
+  const list = !now.listed && Boolean(now.page.violation) &&
+    button('list', 'Shorten to a list of steps', () => revision.add({ do: 'list' }))
+  fill(offers, list, edits.length > 0 && [
     button('undo', 'Undo', () => revision.keep(edits.length - 1)),
     button('reset', 'Start over', () => revision.keep(0)),
     button('save', 'Save as a test', () => revision.save(), 'primary'),
