@@ -8,7 +8,7 @@
  * @typedef {object} Answer
  * @property {string} [error]
  * @property {import('../../../report/page/web/run.js').Data} page
- * @property {{text: string, missed?: string, event?: number}[]} deeds
+ * @property {{text: string, missed?: string, also?: string[], event?: number}[]} deeds
  * @property {string} [saved]
  * @property {string[]} [notTested]
  * @property {{text: string, event: number}[]} faults

@@ -105,8 +105,9 @@ function drawFault({ text, event }) {
 }
 
 /** @param {import('./revision.js').Answer['deeds'][number]} deed */
-const drawDeed = ({ text, missed }) =>
-  html('li', {}, html('span', { class: 'change' }, text, missed && html('span', { class: 'said' }, ` → No effect: ${missed}`)))
+const drawDeed = ({ text, missed, also }) => html('li', {}, html('span', { class: 'change' }, text,
+  missed && html('span', { class: 'said' }, ` → No effect: ${missed}`),
+  also && html('span', { class: 'said' }, ` → Also: ${also.join('; ')}`)))
 
 /** @type {(id: string, title: string, items: HTMLElement[]) => HTMLElement | false} */
 const drawList = (id, title, items) => items.length > 0 &&
