@@ -89,14 +89,17 @@ export class Revision {
 
   /**
    * @param {Edit[]} edits
-   * @param {{isChange: boolean}} options a change can be compared with the run before it, and Back returns to that
+   * @param {{isChange: boolean}} options after a change, Back returns to the run that was shown
    */
   async #show(edits, { isChange }) {
-    const before = this.now, now = await ask({ edits }), { viewer } = this
+    // The run before the last edit is there for comparison, by whichever way the user has come here.
+    const earlier = edits.slice(0, -1), isShown = JSON.stringify(earlier) === JSON.stringify(this.edits)
+    const before = edits.length > 0 && ((isShown && this.now) || await ask({ edits: earlier }))
+    const now = await ask({ edits }), { viewer } = this
     if (isChange) history.pushState(null, '', location.href)
     this.edits = edits
     this.now = now
-    const runs = isChange && before ? [now.page, before.page] : [now.page]
+    const runs = before ? [now.page, before.page] : [now.page]
     const stays = isChange && !now.page.violation
     viewer.show(runs, { names: ['After the change', 'Before'], at: stays ? viewer.cursor.at : undefined })
     // The next change mostly follows this one.
