@@ -104,7 +104,7 @@ function drawLine(run, line, short, onclick) {
   },
   html('span', { class: 'number' }, !isNested && (line.step ? String(line.step) : icon(name))),
   html('span', { class: 'what' }, html('span', { class: 'when' }, time(line.at)),
-    line.mark && html('span', { class: 'mark' }, line.mark), withSubject(run, first),
+    line.mark && html('span', { class: `mark ${line.mark}` }, line.mark), withSubject(run, first),
     line.tested && html('span', { class: 'tested' }, line.tested),
     rest.length > 0 && html('span', { class: 'output' }, rest.join('\n')),
     line.printed && html('span', { class: 'output printed' }, line.printed.join('\n')),
