@@ -23,6 +23,7 @@ func PrimaryBackup() *runner.Scenario {
 		Parameters: append(cluster.StoreParameters(runner.Nodes(3, 1, 9)),
 			runner.OneOf("mode", "replicas that must have an update before it is acknowledged: all, the primary and one backup, or only the primary", "sync", "semi-sync", "async"),
 			runner.OneOf("reads", "replicas that answer reads: the primary after it has confirmed its view, or any replica, from its own state", "primary", "any"),
+			linearizableParameter(),
 			runner.Int("snapshot", "applied entries between two snapshots", 40, 1, 1_000_000),
 			runner.OneOf("tuning", "timeouts and sizes of messages: drawn for each run, or fixed", "swarm", "fixed"),
 		),
@@ -71,7 +72,7 @@ func buildPrimaryBackup(w *sim.World, values runner.Values, planted string) runn
 		Points:       primarybackup.Points(),
 		Alternatives: primarybackup.Alternatives(),
 		Core:         1 + len(s.replicas), // any of them may be the only one that has everything
-		Check:        s.check(),
+		Check:        withLinearizability(w, values, "kv", s.check()),
 		Done:         s.withPermanentFailure(),
 	}
 }

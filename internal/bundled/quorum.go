@@ -20,6 +20,7 @@ func Quorum() *runner.Scenario {
 		Parameters: append(cluster.StoreParameters(runner.Nodes(3, 1, 9)),
 			runner.Int("r", "replicas in a read quorum, 0 for a majority. If r+w <= nodes, the only check is that each value read was written", 0, 0, 9),
 			runner.Int("w", "replicas in a write quorum, 0 for a majority", 0, 0, 9),
+			linearizableParameter(),
 			runner.Size("compact", "obsolete records in a log before it is compacted", 20, 1, 1_000_000),
 			runner.OneOf("tuning", "timeouts of replicas and clients: drawn for each run, or fixed", "swarm", "fixed"),
 		),
@@ -58,6 +59,6 @@ func buildQuorum(w *sim.World, values runner.Values, planted string) runner.Setu
 		Points:       quorum.Points(),
 		Alternatives: quorum.Alternatives(),
 		Core:         options.MinReplicas(),
-		Check:        check,
+		Check:        withLinearizability(w, values, "register", check),
 	}
 }

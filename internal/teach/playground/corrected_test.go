@@ -74,6 +74,9 @@ func TestWithoutTheBugDiffersInTheBugAlone(t *testing.T) {
 				if v.mistake == "" {
 					maps.Copy(values, v.parameters)
 				}
+				if v.linearizable {
+					values["linearizable"] = "always"
+				}
 				if !maps.Equal(values, faulty.Values) || e.Script.NoCheckQuorum != v.noCheckQuorum {
 					t.Errorf("with the bug: %v; without it: %v and %+v", faulty.Values, correct.Values, e.Script)
 				}

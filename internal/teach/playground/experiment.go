@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/conduct/steer"
 	"seedbed.example/internal/engine"
@@ -38,7 +37,7 @@ type Experiment struct {
 	// These need version 2.
 	Script  *Script  `json:"script,omitempty"`
 	Actions []Action `json:"actions,omitempty"` // in the order in which the user has added them
-	// Linearizable also checks that the history is, for settings with which the scenario doesn't promise it.
+	// Linearizable stands for the parameter linearizable=always, with settings that don't promise it.
 	Linearizable bool `json:"linearizable,omitempty"`
 }
 
@@ -88,6 +87,10 @@ func (e *Experiment) config() runner.Config {
 		Seed: e.Seed, Parameters: e.Parameters, Mistake: e.Mistake, Choices: e.Choices, Overrides: e.Overrides,
 		LimitPlan: true, Mixed: true,
 	}
+	if e.Linearizable {
+		c.Parameters = e.clone().Parameters
+		c.Parameters["linearizable"] = "always"
+	}
 	if !e.Drawn {
 		c.Plan = append(faults.Plan{}, e.Plan...)
 	}
@@ -102,26 +105,6 @@ func (e *Experiment) planned(r *runner.Result) *Experiment {
 	}
 	same.Choices, same.Drawn = r.Config.Choices, false
 	return &same
-}
-
-// scenario returns the scenario of the experiment, with its additional check.
-func (e *Experiment) scenario(known []*runner.Scenario) (*runner.Scenario, error) {
-	s, err := runner.Find(known, e.Scenario)
-	if err != nil || !e.Linearizable {
-		return s, err
-	}
-	if s.Model == "" {
-		return nil, fmt.Errorf("linearizable: the scenario %s has no model to check against", s.ID)
-	}
-	return extended(s, func(w *sim.World, _ runner.Values, setup *runner.Setup) {
-		own, linearizable := setup.Check, runner.Linearizable(w, s.Model)
-		setup.Check = func() (checkers.Verdict, []checkers.Violation) {
-			if verdict, found := linearizable(); verdict != checkers.Holds || own == nil {
-				return verdict, found
-			}
-			return own()
-		}
-	}), nil
 }
 
 // extended returns a scenario that also calls extend when it builds a world.
@@ -153,7 +136,7 @@ type trial struct {
 
 // try runs an experiment.
 func try(ctx context.Context, known []*runner.Scenario, e *Experiment) (*trial, error) {
-	s, err := e.scenario(known)
+	s, err := runner.Find(known, e.Scenario)
 	if err != nil {
 		return nil, err
 	}

@@ -183,8 +183,8 @@ func pageFile(ctx context.Context, known []*runner.Scenario, e *Experiment) (str
 }
 
 func reproFile(ctx context.Context, known []*runner.Scenario, e *Experiment) (string, error) {
-	if e.steered() || e.Linearizable {
-		return "", errors.New("a repro file has no scripts, actions or further checks: share the address instead")
+	if e.steered() {
+		return "", errors.New("a repro file has no scripts or actions: share the address instead")
 	}
 	t, err := try(ctx, known, e)
 	if err != nil {

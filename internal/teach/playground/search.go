@@ -15,7 +15,7 @@ import (
 // hunt runs seeds for a moment, so that the page can show how far it is.
 func (a *answer) hunt(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
 	const moment = 200 * time.Millisecond
-	s, err := e.scenario(known)
+	s, err := runner.Find(known, e.Scenario)
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experi
 	if e.steered() {
 		return a.shrinkActions(ctx, known, e)
 	}
-	s, err := e.scenario(known)
+	s, err := runner.Find(known, e.Scenario)
 	if err != nil {
 		return err
 	}

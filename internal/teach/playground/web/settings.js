@@ -46,6 +46,8 @@ export function newSettings(bench, scenarios) {
   const shrink = button('shrink', 'Shrink this failure', () => bench.shrink())
   const repro = button('repro', 'Download the repro file', () =>
     bench.download('repro', `${scenario()?.id}.repro.json`))
+  const noRepro = html('p', { id: 'no-repro', class: 'muted' },
+    'A repro file can\'t hold the requests of a start, or your actions. "Find a failure" gives a run that has one.')
   const status = html('output', { class: 'said' })
   /** @type {HTMLDialogElement} */
   const dialog = html('dialog', { id: 'settings', 'aria-labelledby': 'settings-title' },
@@ -58,7 +60,7 @@ export function newSettings(bench, scenarios) {
     status, html('h3', {}, 'Parameters'), parameters, plan,
     html('h3', {}, 'Keep this run'), html('p', { class: 'muted' }, 'The address of this page has the whole run.'),
     html('div', { class: 'offers' },
-      button('download', 'Download its page', () => bench.download('page', `${scenario()?.id}.html`)), repro))
+      button('download', 'Download its page', () => bench.download('page', `${scenario()?.id}.html`)), repro), noRepro)
 
   bench.listeners.push(() => {
     const known = scenario()
@@ -69,8 +71,9 @@ export function newSettings(bench, scenarios) {
     seed.value = String(run.seed)
     hunt.textContent = bench.hunting ? 'Stop' : 'Find a failure'
     shrink.disabled = !failed
-    repro.hidden = Boolean(run.script || run.actions || run.linearizable)
-    fill(parameters, known.parameters.map(p => {
+    repro.disabled = Boolean(run.script || run.actions)
+    noRepro.hidden = !repro.disabled
+    fill(parameters, known.parameters.filter(p => !(run.linearizable && p.id === 'linearizable')).map(p => {
       const id = `parameter-${p.id}`, value = run.parameters?.[p.id] ?? ''
       const needs = known.mistakes.find(m => m.id === run.mistake)?.needs
       const placeholder = needs?.find(n => n.parameter === p.id)?.value ?? p.default

@@ -1,0 +1,29 @@
+package bundled
+
+import (
+	"seedbed.example/checkers"
+	"seedbed.example/internal/runner"
+	"seedbed.example/sim"
+)
+
+type finalCheck = func() (checkers.Verdict, []checkers.Violation)
+
+// linearizableParameter is for a store that some of its settings make weaker.
+func linearizableParameter() runner.Parameter {
+	return runner.OneOf("linearizable", "when the history must be linearizable: if the other parameters promise it, or always", "promised", "always")
+}
+
+// withLinearizability returns a check that begins with that of linearizability, if the parameter demands it.
+func withLinearizability(w *sim.World, values runner.Values, model string, own finalCheck) finalCheck {
+	if values["linearizable"] != "always" {
+		return own
+	}
+	linearizable := runner.Linearizable(w, model)
+	return func() (checkers.Verdict, []checkers.Violation) {
+		verdict, found := linearizable()
+		if verdict != checkers.Holds {
+			return verdict, found
+		}
+		return own()
+	}
+}
