@@ -51,17 +51,32 @@ func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experi
 	}
 	ctx, stop := context.WithTimeout(ctx, most)
 	defer stop()
-	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs, PlanOnly: true}.Run(ctx, e.config())
+	shrunk, err := shrinker.Shrink{Scenario: withFixedSizes(s), Workers: 1, Runs: runs, PlanOnly: true}.Run(ctx, e.config())
 	if err != nil {
 		return err
 	}
-	r := store.NewRepro(shrunk.Result)
-	a.Failed = true
-	a.Run = &Experiment{
-		Scenario: r.Scenario, Parameters: r.Parameters, Mistake: r.Mistake, Seed: r.Seed, Choices: r.Choices,
-		Overrides: r.Overrides, Plan: r.Plan, Linearizable: e.Linearizable,
+	r, smaller := store.NewRepro(shrunk.Result), *e
+	smaller.Seed, smaller.Choices, smaller.Overrides, smaller.Plan, smaller.Drawn = r.Seed, r.Choices, r.Overrides, r.Plan, false
+	result, err := s.Run(context.WithoutCancel(ctx), smaller.config())
+	if err != nil {
+		return err
+	}
+	a.Failed, a.Run = true, e
+	if result.Verdict == checkers.Violated { // otherwise it needs other parameters after all
+		a.Run = &smaller
 	}
 	return nil
+}
+
+// withFixedSizes returns a scenario whose parameters a shrink leaves alone. They are the user's settings, which the next
+// search uses too.
+func withFixedSizes(s *runner.Scenario) *runner.Scenario {
+	fixed := *s
+	fixed.Parameters = slices.Clone(s.Parameters)
+	for i := range fixed.Parameters {
+		fixed.Parameters[i].Size = false
+	}
+	return &fixed
 }
 
 // shrinkActions leaves out actions, one at a time, until the violation needs all that are left.

@@ -185,13 +185,18 @@ export class Bench {
     if (action) return this.change(e => e.actions?.splice(index, 1), { at: Math.max(0, nanoseconds(action.at) - 1) })
   }
 
-  /** Tries one seed after the other, with drawn operations and faults, until a run fails. */
-  hunt() {
+  /**
+   * Tries one seed after the other, with drawn operations and faults, until a run fails.
+   * @param {Record<string, string>} entered parameters that the run may lack; '' stands for the default
+   */
+  hunt(entered) {
     return this.inTurn(async () => {
       if (!this.now) return
       const { scenario, mistake, linearizable, script, seed } = this.now.run
-      const parameters = { ...this.now.run.parameters }
-      if (script) delete parameters.tuning // which a start fixes
+      const parameters = Object.fromEntries(Object.entries({ ...this.now.run.parameters, ...entered }).filter(([, value]) => value))
+      // A start fixes the timeouts for the sake of its script, but many bugs need others.
+      const drawsTuning = script && parameters.tuning === 'fixed' && !entered.tuning
+      if (drawsTuning) delete parameters.tuning
       const first = BigInt.asUintN(64, BigInt(seed) + 1n)
       const hunt = { scenario, mistake, linearizable, parameters, drawn: true, seed: first }
       this.hunting = true
@@ -209,7 +214,7 @@ export class Bench {
         })
         this.hunting = false
         await this.run(smaller.run)
-        this.say(`Seed ${found.run.seed} fails.`)
+        this.say(`Seed ${found.run.seed} fails${drawsTuning ? ', with the default tuning in place of "fixed"' : ''}.`)
       } finally {
         this.hunting = false
       }

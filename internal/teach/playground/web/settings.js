@@ -13,6 +13,8 @@ export function newSettings(bench, scenarios) {
   const mistake = chooser('mistake', 'Injected bug'), about = html('p', { class: 'muted' })
   const seed = html('input', { id: 'seed', class: 'field', inputmode: 'numeric' })
   const parameters = html('div', { id: 'parameters', class: 'fields' }), plan = html('ul', { id: 'plan' })
+  /** @type {Record<string, string>} what was entered since the dialog has opened, even if the run has refused it */
+  let entered = {}
   const scenario = () => scenarios.find(s => s.id === bench.now?.run.scenario)
   /** @type {(how: (e: import('./simulator.js').Experiment) => void) => unknown} */
   const change = how => bench.change(how, { compare: true })
@@ -29,20 +31,29 @@ export function newSettings(bench, scenarios) {
     if (e.mistake) e.script.noCheckQuorum = false
     e.script.claimOf = e.mistake ? undefined : bench.now?.stage.variant
     for (const need of scenario()?.mistakes.find(m => m.id === e.mistake)?.needs ?? []) {
+      delete entered[need.parameter]
       e.parameters = { ...e.parameters, [need.parameter]: need.value }
     }
   })
+  const checkSeed = () => {
+    const isValid = /^\s*\d+\s*$/.test(seed.value) && BigInt(seed.value) <= LAST_SEED
+    if (!isValid) bench.say(`A seed is a whole number from 0 to ${LAST_SEED}.`)
+    return isValid
+  }
   seed.onchange = () => {
-    if (!/^\s*\d+\s*$/.test(seed.value) || BigInt(seed.value) > LAST_SEED) {
-      bench.say(`A seed is a whole number from 0 to ${LAST_SEED}.`)
-      return
-    }
+    if (!checkSeed()) return
     const value = BigInt(seed.value)
     if (bench.now?.run.script) change(e => { e.seed = value })
     else draw({ seed: value })
   }
+  const search = async () => {
+    await bench.idle
+    const before = bench.now
+    await bench.hunt(entered)
+    if (bench.now !== before) dialog.close()
+  }
   const hunt = button('hunt', '', () => (bench.hunting ? bench.inTurn(async () => bench.say('Stopped.')) :
-    bench.hunt().then(() => bench.now?.failed && dialog.close())), 'primary')
+    checkSeed() && search()), 'primary')
   const shrink = button('shrink', 'Shrink this failure', () => bench.shrink())
   const repro = button('repro', 'Download the repro file', () =>
     bench.download('repro', `${scenario()?.id}.repro.json`))
@@ -62,7 +73,7 @@ export function newSettings(bench, scenarios) {
     html('div', { class: 'offers' },
       button('download', 'Download its page', () => bench.download('page', `${scenario()?.id}.html`)), repro), noRepro)
 
-  bench.listeners.push(() => {
+  function show() {
     const known = scenario()
     if (!bench.now || !known) return
     const { run, page, failed } = bench.now, focused = dialog.contains(document.activeElement) && document.activeElement
@@ -74,7 +85,8 @@ export function newSettings(bench, scenarios) {
     repro.disabled = Boolean(run.script || run.actions)
     noRepro.hidden = !repro.disabled
     fill(parameters, known.parameters.filter(p => !(run.linearizable && p.id === 'linearizable')).map(p => {
-      const id = `parameter-${p.id}`, value = run.parameters?.[p.id] ?? ''
+      const id = `parameter-${p.id}`, used = run.parameters?.[p.id] ?? ''
+      const value = entered[p.id] ?? used
       const needs = known.mistakes.find(m => m.id === run.mistake)?.needs
       const placeholder = needs?.find(n => n.parameter === p.id)?.value ?? p.default
       const input = p.oneOf ? chooser(id, p.id) : html('input', { id, class: 'field', value, placeholder })
@@ -84,7 +96,9 @@ export function newSettings(bench, scenarios) {
           ...words.map(word => [word, word])], value)
       }
       input.title = p.summary
+      input.setAttribute('aria-invalid', String(value !== used))
       input.onchange = () => {
+        entered[p.id] = input.value
         const next = { ...bench.now?.run.parameters, [p.id]: input.value }
         if (!input.value) delete next[p.id]
         if (p.id === 'faults') draw({ parameters: next })
@@ -97,6 +111,11 @@ export function newSettings(bench, scenarios) {
       onclick: () => change(e => e.plan?.splice(i, 1)),
     }, icon('cross')), page.plan[i])))
     if (focused && focused.id) document.getElementById(focused.id)?.focus()
-  })
+  }
+  bench.listeners.push(show)
+  dialog.onclose = () => {
+    entered = {}
+    show()
+  }
   return dialog
 }
