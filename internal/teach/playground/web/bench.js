@@ -134,6 +134,14 @@ export class Bench {
     })
   }
 
+  /** Shows the same moment without the bug. A drawn run has no marks for what differs, so it can be compared. */
+  correct() {
+    return this.inTurn(async () => {
+      const corrected = this.now?.stage.corrected
+      if (corrected) await this.run(corrected, { at: this.viewer.cursor.at, compare: !corrected.script })
+    })
+  }
+
   /** Does what the hint says, in the start for which its times were chosen. */
   solve() {
     return this.inTurn(async () => {

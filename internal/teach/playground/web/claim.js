@@ -50,9 +50,9 @@ export function mountClaim(bench) {
       !failed && !marked && hinted !== key && button('hint', 'Hint', hint),
       !failed && hinted === key && solution &&
         button('solve', 'Show me', () => bench.solve()),
-      failed && run.script && stage.corrected &&
+      failed && stage.corrected &&
         button('correct', run.mistake ? 'Without the bug' : 'With safe settings',
-          () => bench.vary('correct'), 'primary'),
+          () => bench.correct(), 'primary'),
     ])
     const buttons = [...offers.querySelectorAll('button')]
     if (focused) (buttons.find(b => b.id === focused) ?? buttons.at(-1))?.focus()
