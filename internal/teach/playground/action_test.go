@@ -166,7 +166,7 @@ func TestImpossibleActionsAreRefused(t *testing.T) {
 		`{"at": "2s", "do": "crash", "node": 1}`:                              "want less than 2s",
 		`{"do": "crash", "node": 9}`:                                          "9",
 		`{"do": "cut", "node": 1, "peer": 1}`:                                 "want the other end",
-		`{"do": "request", "client": 3, "operation": "read x"}`:               "client: 3: want 1 to 2",
+		`{"do": "request", "client": 3, "operation": "read x"}`:               "clients is 2: want at least 3",
 		`{"do": "request", "client": 1, "operation": "read y"}`:               `want one of "read x", "write x"`,
 		`{"do": "request", "client": 1, "operation": "read x", "node": 4}`:    "want one of the servers [1 2 3]",
 		`{"do": "request", "client": 1, "operation": "write x", "value": ""}`: "want 1 to 8 letters",

@@ -132,7 +132,9 @@ func (m *menu) request(a Action) (*steer.Request, error) {
 	case i < 0:
 		names := each(m.Operations, func(o operation) string { return fmt.Sprintf("%q", o.Name) })
 		return nil, fmt.Errorf("operation: %q: want one of %s", a.Operation, strings.Join(names, ", "))
-	case a.Client < 1 || a.Client > len(m.Clients):
+	case a.Client > len(m.Clients):
+		return nil, fmt.Errorf("client %d sends it, but the parameter clients is %d: want at least %[1]d", a.Client, len(m.Clients))
+	case a.Client < 1:
 		return nil, fmt.Errorf("client: %d: want 1 to %d", a.Client, len(m.Clients))
 	case a.Node != 0 && !slices.Contains(m.Servers, a.Node):
 		return nil, fmt.Errorf("node: %v: want one of the servers %v", a.Node, m.Servers)
