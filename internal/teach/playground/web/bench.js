@@ -7,8 +7,9 @@ import { Canceled, duration, nanoseconds } from './simulator.js'
  * @typedef {import('./simulator.js').Experiment} Experiment
  * @typedef {import('./simulator.js').Action} Action
  * @typedef {import('./simulator.js').Answer} Answer
- * @typedef {{at?: number | 'start', compare?: boolean, address?: 'push' | 'replace' | 'keep'}} Options at is where the
- *   cursor goes, unless the run has begun to fail
+ * @typedef {import('../../../report/page/web/run.js').Cursor} Cursor
+ * @typedef {{at?: number | 'start', cursor?: Cursor, compare?: boolean, address?: 'push' | 'replace' | 'keep'}} Options
+ *   at is where the cursor goes, unless the run has begun to fail; cursor is where it goes in any case
  */
 
 export class Bench {
@@ -76,7 +77,7 @@ export class Bench {
    * @param {Experiment} experiment
    * @param {Options} options
    */
-  async run(experiment, { at, compare = false, address = 'push' } = {}) {
+  async run(experiment, { at, cursor, compare = false, address = 'push' } = {}) {
     const before = this.now, now = this.now = await this.#simulator.ask({ run: experiment })
     this.#before = before
     const hash = `#${encodeURIComponent(stringify(now.run))}`
@@ -88,8 +89,11 @@ export class Bench {
     this.viewer.show(runs, { names: ['After the change', 'Before'], at })
     this.#notify()
     // The listeners have changed the sizes of panels, which scroll to the cursor when it is set.
-    if (this.viewer.cursor.event) this.viewer.select(this.viewer.cursor.event)
-    else this.viewer.seek(this.viewer.cursor.at)
+    cursor ??= this.viewer.cursor
+    if (cursor.event) this.viewer.select(cursor.event)
+    else this.viewer.seek(cursor.at)
+    // A reload and Back return to this moment. An address that is shared opens at its start.
+    history.replaceState({ cursor: this.viewer.cursor }, '')
     for (const listener of this.afterwards) listener()
   }
 

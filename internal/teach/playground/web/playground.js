@@ -99,7 +99,7 @@ bench.inTurn(async () => {
       turnTo(false)
       // The simulator checks the version, and a newer one may have other fields.
       if (wanted?.scenario || wanted?.['seedbed-playground']) {
-        return await bench.run(wanted, { at: 'start', address: 'replace' })
+        return await bench.run(wanted, { at: 'start', cursor: history.state?.cursor, address: 'replace' })
       }
       if (wanted !== undefined) throw new Error('it names no scenario')
     } catch (error) {
