@@ -23,7 +23,7 @@ import { isLost, isRequest, kindOf, message } from './words.js'
  * @property {Emit} [emit] links and messages can be pressed if there is one
  */
 
-const MOST_MESSAGES = 150, MOST_LABELS = 4, MOST_LOSSES = 3
+const MOST_MESSAGES = 150, FEW_MESSAGES = 20, MOST_LABELS = 4, MOST_LOSSES = 3
 
 /**
  * The attributes that make a shape a button.
@@ -170,7 +170,10 @@ function drawLosses({ run, route }, cursor, labels) {
 function placeMessages({ run, route }, cursor) {
   /** @type {Point[]} */
   const taken = []
-  return run.inFlight(cursor).filter(m => m.from !== m.to).slice(-MOST_MESSAGES).flatMap(m => {
+  const flying = run.inFlight(cursor).filter(m => m.from !== m.to).slice(-MOST_MESSAGES)
+  // Many would pile up and hide the picture, so each route then shows only its latest.
+  const shown = flying.length <= FEW_MESSAGES ? flying : [...new Map(flying.map(m => [`${m.from}-${m.to}`, m])).values()]
+  return shown.flatMap(m => {
     const way = route(m.from, m.to)
     if (!way) return []
     const gone = cursor.at - m.sent
