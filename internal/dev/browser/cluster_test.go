@@ -158,3 +158,20 @@ func TestViewerReportsPressesOnNodesLinksAndMessages(t *testing.T) {
 	tab.click(".message[aria-label^=Propose] circle")
 	expect(t, "presses", tab.value("heard.join('; ')"), "node 2; link 2 3; message 6 1 Propose")
 }
+
+func TestMessagesOnOneRouteDoNotPileUp(t *testing.T) {
+	s := runner.New("burst", func(w *sim.World) runner.Setup {
+		w.AddNode("sender", func() sim.Node {
+			return &mute{func(env sim.Env) {
+				for range 100 {
+					env.Send(2, gossip{})
+				}
+			}}
+		})
+		w.AddNode("receiver", func() sim.Node { return &mute{func(sim.Env) {}} })
+		return runner.Setup{}
+	})
+	tab := openRun(t, runPage(t, s, runner.Config{Plan: fault.Plan{}}))
+	tab.seek(time.Microsecond)
+	tab.holds("viewer.run.inFlight(viewer.cursor).length === 100 && all('.stage .message').length === 1")
+}

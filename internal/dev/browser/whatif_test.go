@@ -74,12 +74,7 @@ func TestWhatIfWithTheNodesOfAUser(t *testing.T) {
 	m := newUserModule(t)
 	report := m.shell("SEEDBED_IGNORE=attempts go test -vet=off -artifacts")
 	tab := openPlayTab(t, m.serve(report))
-	attach := func() {
-		tab.value("Object.assign(self, await import('seedbed/whatif.js'), {all: s => [...document.querySelectorAll(s)]})")
-		tab.value("self.bench = revision")
-		tab.rest()
-	}
-	attach()
+	tab.attachWhatIf()
 	look := func(name string) {
 		tab.do(Screen{Name: "laptop", Width: 1366, Height: 680, Scheme: "light"}.Emulate(), Settle())
 		tab.screenshot("what-if-" + name)
@@ -109,7 +104,7 @@ func TestWhatIfWithTheNodesOfAUser(t *testing.T) {
 
 	tab.value("viewer.openStep(2)")
 	tab.do(chromedp.Reload())
-	attach()
+	tab.attachWhatIf()
 	tab.shows("header", "attempts count up")
 	tab.holds("viewer.stepNumber === 2")
 	tab.press("#undo")
