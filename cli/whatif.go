@@ -19,7 +19,6 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/testrun"
 	"seedbed.example/internal/teach/playground"
@@ -122,7 +121,7 @@ func (a *app) startSession(ctx context.Context, saved savedFailure) (answerer, e
 	if err != nil {
 		return nil, err
 	}
-	session, err := whatif.Open(ctx, shrinker.Shrink{Scenario: saved.scenario}, saved.repro, replay.Result, triage.In("repros"))
+	session, err := whatif.Open(ctx, saved.scenario, saved.repro, replay.Result, triage.In("repros"))
 	if err != nil {
 		return nil, err
 	}

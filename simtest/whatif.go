@@ -22,7 +22,7 @@ func (p *property) answerPlayground(t testing.TB, repro *store.Repro) error {
 		return nil
 	}
 	reported := p.asList(t, replay.Result.Listed())
-	session, err := whatif.Open(t.Context(), p.triage(t).Shrink, repro, reported, p.pathOfChangedRun)
+	session, err := whatif.Open(t.Context(), p.scenario, repro, reported, p.pathOfChangedRun)
 	if err != nil {
 		return err
 	}
