@@ -94,4 +94,5 @@ func ExampleNew() {
 	// Acquire{Client:3}, although the state was 2
 	//   client 2: Acquire{Client:2}  [event 5, event 6]
 	//   client 3: Acquire{Client:3}  [event 7, event 8]
+	//   Porcupine confirms this violation.
 }
