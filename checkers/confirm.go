@@ -10,8 +10,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// The checks of this package take shortcuts that Porcupine does not. This file asks Porcupine for a second opinion, and
-// uses none of those shortcuts.
+// The checks of this package take shortcuts that Porcupine does not. This file asks Porcupine for a second opinion, which
+// depends on none of those shortcuts.
 
 // confirmWork is the allowance for a confirmation. The shrinker pays it for each failing run, and most need under 100.
 const confirmWork = 200_000
@@ -25,7 +25,7 @@ func Porcupine(ctx context.Context, h *history.History, model models.Model, step
 	}
 	a := limited(ctx, steps)
 	for _, part := range model.Porcupine.Partition(forSecondOpinion(h.Operations(), model)) {
-		switch askPorcupine(a, model, part) {
+		switch findOrder(a, model, part) {
 		case porcupine.Illegal:
 			return result.disputed(keyOf(part), "Seedbed finds the history linearizable, and Porcupine does not")
 		case porcupine.Unknown:
@@ -33,6 +33,18 @@ func Porcupine(ctx context.Context, h *history.History, model models.Model, step
 		}
 	}
 	return result
+}
+
+// findOrder is askPorcupine for operations that probably have an order. Each operation of unknown outcome can double the
+// search, so it first leaves out those that nothing has observed. An order of the others is one of all, with those at the end.
+func findOrder(a *allowance, model models.Model, operations []porcupine.Operation) porcupine.CheckResult {
+	if !model.General() {
+		observed, _ := withoutUnobserved(operations, a)
+		if askPorcupine(a, model, observed) == porcupine.Ok {
+			return porcupine.Ok
+		}
+	}
+	return askPorcupine(a, model, operations)
 }
 
 // confirmed returns the result with a counterexample, if Porcupine does not find an order of the operations that prove it.
