@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/pipeline/testwriter"
@@ -18,7 +19,7 @@ import (
 
 // writeTestLine returns the line of a report that says how to write its run as a test, or "". File has that run.
 func (p *property) writeTestLine(r *runner.Result, file string) string {
-	if p.draw != nil || host.Of(r.World).HasMachines() || invoked().container != nil {
+	if p.draw != nil || host.Of(r.World).HasMachines() || invoked().container != nil || audience.IsLearner() {
 		return ""
 	}
 	isPunctuation := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) }

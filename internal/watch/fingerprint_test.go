@@ -237,7 +237,7 @@ func TestFingerprintCountsValues(t *testing.T) {
 		value any
 		want  int
 	}{
-		{nil, 1}, {7, 1}, {new(7), 2}, {padded{}, 3}, {[3]padded{}, 10}, {[2][3]int{}, 9}, {make([]int, 5), 6},
+		{nil, 1}, {7, 1}, {new(7), 2}, {padded{flag: true, n: 1}, 3}, {[3]padded{}, 10}, {[2][3]int{}, 9}, {make([]int, 5), 6},
 		{make([]byte, 80), 11}, {"eight by", 2}, {[]any{nil, 1}, 5}, {map[int]padded{1: {}}, 5},
 	} {
 		if _, got := new(fingerprinter).fingerprint(c.value); got != c.want {
