@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	"runtime"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -59,13 +58,7 @@ func (p *inProcess) forgetHost() {
 	}
 	os.Args = append([]string{p.Name}, c.Args...)
 	flag.CommandLine.Init(p.Name, flag.CommandLine.ErrorHandling())
-
-	os.Unsetenv("GODEBUG") // the runtime is not told of Clearenv
-	os.Clearenv()
-	for _, setting := range c.environment(p.Name) {
-		key, value, _ := strings.Cut(setting, "=")
-		os.Setenv(key, value)
-	}
+	p.goroutines.SetEnvironment(c.environment(p.Name))
 }
 
 // call implements program. For a machine it is the whole program, which ends when f returns.

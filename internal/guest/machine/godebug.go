@@ -42,6 +42,27 @@ func restoreGODEBUG() {
 	}
 }
 
+// SetEnvironment replaces the environment of the program, whose goroutine must call it. It does not take the lock of the
+// environment, which all share: if another worker held that, the run could end while this goroutine waits, and leave it locked.
+//
+//go:nocheckptr
+func (p *Program) SetEnvironment(settings []string) {
+	list, index := []string{}, make(map[string]int)
+	for _, setting := range settings {
+		name, _, _ := strings.Cut(setting, "=")
+		i, repeated := index[name]
+		if repeated {
+			list[i] = setting
+			continue
+		}
+		index[name] = len(list)
+		list = append(list, setting)
+	}
+	**(**[]string)(unsafe.Pointer(&variables.environment)) = list
+	**(**map[string]int)(unsafe.Pointer(&variables.settingOf)) = index
+	p.changedGODEBUG()
+}
+
 // changedGODEBUG is called when the program has set or unset the variable. It holds the lock of the environment, so
 // os.Getenv would wait forever.
 //

@@ -22,6 +22,7 @@ type inventory struct {
 	file    string       // see cacheFile
 
 	environment uintptr // the address of the list of settings in package syscall
+	settingOf   uintptr // and that of its index by name
 
 	// Programs have other objects for their standard files than the test, which may write while one runs: package
 	// testing prints the progress of tests, for example.
@@ -52,8 +53,10 @@ func takeInventory() *inventory {
 	v.symbols = slices.Clone(slices.DeleteFunc(symbols, func(s elf.Symbol) bool {
 		return s.Size == 0 || isShared(s.Name) || within(s, toolchain.counters)
 	}))
-	isEnvironment := func(s elf.Symbol) bool { return s.Name == "syscall.envs" }
-	v.environment = uintptr(v.symbols[slices.IndexFunc(v.symbols, isEnvironment)].Value)
+	addressOf := func(name string) uintptr {
+		return uintptr(v.symbols[slices.IndexFunc(v.symbols, func(s elf.Symbol) bool { return s.Name == name })].Value)
+	}
+	v.environment, v.settingOf = addressOf("syscall.envs"), addressOf("syscall.env")
 	for i, name := range standardFiles {
 		v.files[i] = os.NewFile(uintptr(i), "/dev/"+strings.ToLower(strings.TrimPrefix(name, "os.")))
 	}
