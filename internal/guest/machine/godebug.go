@@ -60,7 +60,7 @@ func (p *Program) SetEnvironment(settings []string) {
 	}
 	**(**[]string)(unsafe.Pointer(&variables.environment)) = list
 	**(**map[string]int)(unsafe.Pointer(&variables.settingOf)) = index
-	p.changedGODEBUG()
+	runtimeSetenv("GODEBUG", "") // on a machine, this only calls changedGODEBUG
 }
 
 // changedGODEBUG is called when the program has set or unset the variable. It holds the lock of the environment, so
