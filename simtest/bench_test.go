@@ -38,7 +38,7 @@ type echo struct {
 func (e *echo) Start(env sim.Env) {
 	e.env = env
 	*e.starts++
-	for i := 0; i < 500 && *e.starts > 1 && os.Getenv("FIXED") == ""; i++ {
+	for i := 0; i < 500 && *e.starts > 1 && os.Getenv("FIXED") == ""; i++ { //seedbed:allow it stands for a change of the code
 		env.Send(e.peer, heartbeat{})
 	}
 	e.tick()

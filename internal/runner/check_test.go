@@ -19,7 +19,7 @@ func checkCounter(t *testing.T, step time.Duration, twentieth int) (result *runn
 	model := models.New("counter", porcupine.Model{
 		Init: func() any { return 0 },
 		Step: func(state, _, output any) (bool, any) {
-			time.Sleep(step)
+			time.Sleep(step) //seedbed:allow the check must take real time
 			return output == state.(int)+1, state.(int) + 1
 		},
 	})

@@ -66,8 +66,8 @@ func TestRunawayIsShrunkAndRecordedCheaply(t *testing.T) {
 		var mutex sync.Mutex
 		var worlds []*sim.World
 		s := runner.New("runaway", func(w *sim.World) runner.Setup {
-			mutex.Lock()
-			defer mutex.Unlock()
+			mutex.Lock()         //seedbed:allow it only collects the worlds
+			defer mutex.Unlock() //seedbed:allow it only collects the worlds
 			worlds = append(worlds, w)
 			for i := range 3 {
 				w.AddNode(fmt.Sprint("n", i), func() sim.Node {
