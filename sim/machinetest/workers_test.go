@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,7 +23,6 @@ import (
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 )
 
 // restarting returns a scenario whose server calls f with the number of its start, once it has been up for 400 ms.
@@ -59,6 +59,31 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 	shrink := shrinker.Shrink{Scenario: scenario, Workers: 8, Runs: 10, Process: process}
 	if _, err := shrink.From(t.Context(), result); err != nil || late.Load() {
 		t.Errorf("shrink: got the error %v, and a late command: %t", err, late.Load())
+	}
+}
+
+func TestWorldIsNotBuiltInTheEnvironmentOfAnotherRunsMachine(t *testing.T) {
+	t.Setenv(markVariable, "of the test")
+	var missed atomic.Int32
+	scenario := scenarios.New("environment", func(w *sim.World) scenarios.Setup {
+		for range 1000 { // so that other runs get their turn meanwhile
+			runtime.Gosched()
+			if os.Getenv(markVariable) != "of the test" {
+				missed.Add(1) //seedbed:allow it does not change the run
+			}
+		}
+		w.Machine("server", func() {
+			for {
+				time.Sleep(time.Millisecond)
+			}
+		})
+		return scenarios.Setup{Span: time.Second, Faults: "calm"}
+	}).Inner()
+	if _, err := (explore.Hunt{Scenario: scenario, Workers: 8, Seeds: 30}).Run(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if missed.Load() > 0 {
+		t.Errorf("the test's variable was missing %d times", missed.Load())
 	}
 }
 
@@ -162,20 +187,14 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 	}
 }
 
-// Seed 0 waits for the machines, which seed 1 never gives back.
-func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
+// One of the seeds waits for the machines, which the other never gives back.
+func TestHuntReportsASpinningSeedForWhichAnotherWaits(t *testing.T) {
 	if !inOwnProcess(t) {
 		return
 	}
-	spinning, spin := context.WithCancel(t.Context())
-	defer spin()
 	scenario := scenarios.New("spinning", func(w *sim.World) scenarios.Setup {
-		topic := choice.NewTopic("test", "which seed")
-		if w.Choices().Choose(&topic, 0, 1<<62) == choice.Seed(0).Choose(&topic, 0, 1<<62) {
-			<-spinning.Done() //seedbed:allow it only orders the runs
-		}
 		w.Machine("server", func() {
-			for spin(); ; {
+			for {
 			}
 		})
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
@@ -184,7 +203,7 @@ func TestHuntReportsASpinningSeedForWhichAnEarlierOneWaits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !report.Stuck || report.Failures[0].Seed != 1 || len(report.Unknown) != 1 {
+	if !report.Stuck || len(report.Failures) != 1 || len(report.Unknown) != int(report.Failures[0].Seed) {
 		t.Errorf("got the failures %v and the unknown seeds %v", report.Failures, report.Unknown)
 	}
 	groups, ungrouped, err := shrinker.Grouping{Shrink: shrinker.Shrink{Scenario: scenario}}.Groups(t.Context(), report.Failures)
@@ -202,35 +221,28 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		}
 		t.Setenv(markVariable, t.TempDir())
 	}
-	marks := os.Getenv(markVariable)
-	bothBegan, repeating, spinning := make(chan bool), make(chan bool), make(chan bool)
-	var begun sync.Map    // the marks of seeds, since the first runs with machines are made twice
-	var runs atomic.Int32 // in the hunt's process, without the repetition
+	began, mayFail := filepath.Join(os.Getenv(markVariable), "began"), filepath.Join(os.Getenv(markVariable), "may-fail")
+	if !served {
+		if err := syscall.Mkfifo(mayFail, 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	awaitSpinningSeed := sync.OnceFunc(func() {
+		os.WriteFile(began, nil, 0o666)
+		os.ReadFile(mayFail)
+	})
+	letWorkerFail := sync.OnceFunc(func() { os.WriteFile(mayFail, nil, 0o666) })
 	scenario := scenarios.New("unconfirmed", func(w *sim.World) scenarios.Setup {
-		topic := choice.NewTopic("test", "which seed")
-		mark := filepath.Join(marks, fmt.Sprint(w.Choices().Choose(&topic, 0, 1<<62)))
-		_, unmarked := os.Stat(mark) //seedbed:allow it only orders the runs
 		server := func() { select {} }
-		switch _, again := begun.LoadOrStore(mark, true); { //seedbed:allow it only orders the runs
+		_, notBegun := os.Stat(began) //seedbed:allow it only orders the runs
+		switch {
 		case served:
-			os.WriteFile(mark, nil, 0o666) //seedbed:allow it only orders the runs
+			awaitSpinningSeed()
 			server = func() { panic("on purpose") }
-		case again:
-		case unmarked == nil:
-			close(repeating) //seedbed:allow it only orders the runs
-			<-spinning       //seedbed:allow it only orders the runs
-		default:
-			switch runs.Add(1) { //seedbed:allow it only orders the runs
-			case 1:
-				<-bothBegan //seedbed:allow each worker must see a machine, so that one of them starts its process
-			case 2:
-				close(bothBegan) //seedbed:allow it only orders the runs
-			case 3:
-				<-repeating //seedbed:allow the next seed must come after the one that is repeated
-			default:
-				server = func() {
-					for close(spinning); ; { //seedbed:allow it only orders the runs
-					}
+		case notBegun == nil:
+			letWorkerFail()
+			server = func() {
+				for {
 				}
 			}
 		}

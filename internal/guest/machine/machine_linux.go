@@ -33,6 +33,13 @@ func Require() error {
 	return fit()
 }
 
+// HasRuntime reports whether this binary has the changed runtime. Otherwise no program runs before [Require] has
+// replaced the process.
+func HasRuntime() bool {
+	_, _, errno := syscall.RawSyscall(simulation, 0, 0, 0)
+	return errno == 0
+}
+
 // greetRuntime exchanges functions with the runtime. It reports whether that is a changed one, and of this revision.
 var greetRuntime = sync.OnceValues(func() (changed, current bool) {
 	answerRuntime()

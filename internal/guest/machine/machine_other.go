@@ -17,4 +17,7 @@ func Require() error {
 		runtime.GOOS, runtime.GOARCH, module.Path)
 }
 
+// HasRuntime reports false: no program runs on this system.
+func HasRuntime() bool { return false }
+
 func setWritable(*piece, bool) {}

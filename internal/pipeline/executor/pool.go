@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
+	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/surroundings"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/runner"
@@ -39,6 +40,9 @@ type Pool struct {
 	purpose  atomic.Uint32 // see [Pool.SetPurpose]
 	notes    [noteKinds]atomic.Pointer[string]
 
+	turn      sync.Mutex // see [Pool.takeTurn]
+	undecided bool       // the first run, which may have machines, has not begun; guarded by turn
+
 	endedMutex sync.Mutex
 	ended      []*workerProcess // that have made runs
 }
@@ -55,6 +59,7 @@ type task struct {
 func (e Executor) Start(ctx context.Context) *Pool {
 	p := e.newPool(ctx)
 	p.attribution = p.newAttribution()
+	p.undecided = machine.HasRuntime()
 	for _, w := range p.newWorkers() {
 		p.workers.Go(w.work)
 	}
@@ -100,6 +105,21 @@ func (p *Pool) newWorkers() []*worker {
 		}
 	}
 	return workers
+}
+
+// takeTurn waits until a worker may make a run in this process. The worker calls done after the run.
+//
+// While a machine runs, the process has that machine's environment and package variables, and a test that built its next
+// world meanwhile would read them. So runs with machines take turns. Only the first run shows whether there are
+// machines, so in a binary that can have them, that run is made alone too.
+func (p *Pool) takeTurn() (done func()) {
+	p.turn.Lock()
+	if !p.undecided && !p.machines.Load() {
+		p.turn.Unlock()
+		return func() {}
+	}
+	p.undecided = false
+	return p.turn.Unlock
 }
 
 // Workers returns how many runs the pool makes at a time, at most.

@@ -132,6 +132,8 @@ func (w *worker) dropProcess() {
 // runHere makes a run in this process. Expected are the violations that it has had in the worker process, if any.
 func (w *worker) runHere(config runner.Config, expected []checkers.Violation) *Outcome {
 	p := w.pool
+	done := p.takeTurn()
+	defer done()
 	around := surroundings.Run{Purpose: p.currentPurpose()}
 	repeats := len(expected) > 0
 	if repeats {
