@@ -120,14 +120,33 @@ func TestManualIsShort(t *testing.T) {
 }
 
 func TestAllPagesTogetherAreShort(t *testing.T) {
-	words := 0
-	err := filepath.WalkDir("docs", func(page string, _ fs.DirEntry, err error) error {
-		if filepath.Ext(page) == ".md" {
-			words += len(strings.Fields(read(t, page)))
+	for dir, most := range map[string]int{"docs": 72_000, "docs/reference": 33_000} {
+		words := 0
+		err := filepath.WalkDir(dir, func(page string, _ fs.DirEntry, err error) error {
+			if filepath.Ext(page) == ".md" {
+				words += len(strings.Fields(read(t, page)))
+			}
+			return err
+		})
+		if err != nil || words > most {
+			t.Errorf("%s has %d words, want at most %d: say each thing once, and link to it; error: %v", dir, words, most, err)
 		}
-		return err
-	})
-	if err != nil || words > 95_000 {
-		t.Errorf("docs has %d words, want at most 95,000: say each thing once, and link to it; error: %v", words, err)
+	}
+}
+
+func TestChangelogHasDatesAndFixedHeadings(t *testing.T) {
+	order := []string{"Changed verdicts", "Upgrade steps", "Added", "Changed", "Fixed"}
+	release := regexp.MustCompile(`^(Changelog|Unreleased|[0-9a-f]{7,8} \(\d{4}-\d\d-\d\d\))$`)
+	next := 0
+	for _, heading := range headingLine.FindAllStringSubmatch(prose(t, "CHANGELOG.md"), -1) {
+		if release.MatchString(heading[1]) {
+			next = 0
+			continue
+		}
+		place := slices.Index(order, heading[1])
+		if place < next {
+			t.Errorf("got the heading %q, want a commit with its date, or one of %q", heading[0], order[next:])
+		}
+		next = max(next, place+1)
 	}
 }
