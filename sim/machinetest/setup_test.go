@@ -142,7 +142,7 @@ var setupMistakes = []struct {
 	{"missing directory", func(f *setupTest) { f.prepare = func() { must(os.Create("/data/log")) } },
 		`the directory /data is missing.*"data": {Mode: fs.ModeDir}`},
 	{"missing variable", func(f *setupTest) { f.prepare = func() { log.Fatal("TOKEN is not set") } },
-		`exits at every start: exit status 1.*TOKEN is not set\n *Remedy: set the variable in Command.Env`},
+		`exits at every start: exit status 1.*TOKEN is not set\n *Remedy: .*Command.Args, Env`},
 	{"bad flag", func(f *setupTest) {
 		f.prepare = func() {
 			flags := flag.NewFlagSet("kv", flag.ExitOnError)
@@ -151,7 +151,7 @@ var setupMistakes = []struct {
 			}
 			flags.Parse([]string{"-prot=80"})
 		}
-	}, `exit status 2.*not defined: -prot.*Remedy: correct its arguments in Command.Args`},
+	}, `exit status 2.*not defined: -prot.*Remedy: .*Command.Args`},
 	{"untrusted certificate", func(f *setupTest) { f.serveTLS(); f.url = "https://kv:80/value" },
 		`rejects the certificate of kv:80.*2020.*RootCAs`},
 	{"https for http", func(f *setupTest) { f.url = "https://kv:80/value" }, `speaks TLS to kv:80, which answers in plain HTTP`},

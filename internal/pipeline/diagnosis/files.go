@@ -160,3 +160,19 @@ func describeSearch(search []startup.File) string {
 	}
 	return name + " in " + strings.Join(directories, " or ")
 }
+
+// missingProgram returns the program that package os/exec has not found, or "". It does without package regexp, whose
+// pools a worker must not use while another one copies the package variables for a machine.
+func missingProgram(output string) string {
+	output = strings.ReplaceAll(output, `\"`, `"`) // the log may be JSON
+	for _, around := range [][2]string{{`exec: "`, `": executable file not found`}, {"fork/exec ", ": no such file"}} {
+		for line := range strings.Lines(output) {
+			_, rest, begins := strings.Cut(line, around[0])
+			name, _, ends := strings.Cut(rest, around[1])
+			if begins && ends {
+				return name
+			}
+		}
+	}
+	return ""
+}

@@ -199,16 +199,9 @@ func (x *examination) failedRequest(p *startup.Peer, r *startup.Request) problem
 	found := problem{
 		what:    fmt.Sprintf("%s answers requests with %s", x.address(p), r.Status),
 		details: fmt.Sprintf("%s %s never succeeds. The answer is %q.", r.Method, r.Path, r.Body),
+		remedy:  "correct the address, the credentials or the body of the request.",
 	}
-	switch {
-	case r.Code == 401 || r.Code == 403:
-		found.remedy = "send the credentials that the server expects, or give it those of the test in " +
-			field(&x.Nodes[p.Node], "Args, Env or Files") + "."
-	case misdirected(r):
-		found.remedy = "correct the method, the path or the port of the request."
-	case r.Code < 500:
-		found.remedy = "correct the body or the headers of the request."
-	default:
+	if r.Code >= 500 {
 		found.details = strings.TrimSpace(found.details + "\n" + x.peerOutput(p))
 		found.remedy = "see whether the server lacks something, such as a dependency in this list or the tables of its database."
 	}

@@ -15,7 +15,9 @@ import (
 // exitOf returns the problem of a server that does not keep running, or never listens.
 func (x *examination) exitOf(n *startup.Node) []problem {
 	l := &n.Lives
-	p := problem{details: x.outputOf(n), remedy: x.startRemedy(n)}
+	p := problem{details: x.outputOf(n)}
+	p.remedy = "give it what it has in production, in " + field(n, "Args, Env or Files") + ". If it is meant to exit, list it " +
+		"in Setup.MayExit."
 	switch {
 	case n.Client || n.MayExit || x.hasServed(n):
 		return nil
@@ -70,21 +72,6 @@ func (x *examination) outputOf(n *startup.Node) string {
 		return output.String()
 	}
 	return "Its first output:\n  " + strings.Join(long.Beginning(), "\n  ") + "\n" + output.String()
-}
-
-// startRemedy returns what to do about a program that refuses to start, as far as its output tells.
-func (x *examination) startRemedy(n *startup.Node) string {
-	said := x.saidBy(n)
-	switch {
-	case isAboutFlags(said):
-		return "correct its arguments in " + field(n, "Args") + "."
-	case x.namesLack(n, said):
-		return "give it what it lacks, which is listed below."
-	case isAboutVariables(said):
-		return "set the variable in " + field(n, "Env") + `, as "NAME=value".`
-	}
-	return "give it what it has in production, in " + field(n, "Args, Env or Files") + ". If it is meant to exit, list it in " +
-		"Setup.MayExit."
 }
 
 // saidBy returns the output of a program, with the value of its panic.
