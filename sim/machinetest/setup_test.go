@@ -132,7 +132,7 @@ var setupMistakes = []struct {
 			}
 			log.Fatal("no configuration")
 		}
-	}, `2\. kv: does not find config\.\* in /etc/kv or /root, shortly before it exits`},
+	}, `2\. kv: does not find /root/config\.yaml, shortly before it exits`},
 	{"panic for a file", func(f *setupTest) {
 		f.prepare = func() {
 			_, err := os.ReadFile("/key.pem")

@@ -23,21 +23,23 @@ func (x *examination) missingFilesOf(n *startup.Node) []problem {
 		}}
 	}
 
+	const most = 5 // a program may name all the places in which it has looked
 	var problems []problem
 	named := namedFiles(n, said)
-	for _, group := range searches(named) {
-		problems = append(problems, fileProblem(n, group, ""))
+	for _, f := range named[max(len(named)-most, 0):] {
+		problems = append(problems, fileProblem(n, f, ""))
 	}
 	if len(problems) > 0 {
 		return problems
 	}
+
 	last, when := x.lastFile(n)
-	for _, group := range searches(stillMissing(n)) {
-		if slices.ContainsFunc(group, func(f startup.File) bool { return f.Path == last }) {
-			problems = append(problems, fileProblem(n, group, when))
+	for _, f := range stillMissing(n) {
+		if f.Path == last {
+			return []problem{fileProblem(n, f, when)}
 		}
 	}
-	return problems
+	return nil
 }
 
 // lastFile returns the missing file at which a program has given up or got stuck, or "", and words that say which.
@@ -94,71 +96,28 @@ func refersTo(word, name string) bool {
 	return strings.ContainsAny(word, "/.") && strings.HasSuffix(name, path.Join("/", word))
 }
 
-// searches groups files by their names without the extension. A program that finds no configuration has usually tried
-// several formats in several directories.
-func searches(files []startup.File) (groups [][]startup.File) {
-	const most = 5
-	for _, f := range files {
-		i := slices.IndexFunc(groups, func(group []startup.File) bool { return stem(group[0].Path) == stem(f.Path) })
-		if i < 0 {
-			groups = append(groups, []startup.File{f})
-		} else {
-			groups[i] = append(groups[i], f)
-		}
-	}
-	return groups[max(len(groups)-most, 0):]
-}
-
-func stem(name string) string {
-	base := path.Base(name)
-	if path.Ext(base) == base { // as .env
-		return base
-	}
-	return strings.TrimSuffix(base, path.Ext(base))
-}
-
-// fileProblem describes one search. When says why it seems to matter, or is "" if the program has named the file.
-func fileProblem(n *startup.Node, search []startup.File, when string) problem {
-	last := search[len(search)-1]
-	directory := path.Dir(last.Path)
-	if last.Creates && !exists(n, directory) {
+// fileProblem describes a missing file. When says why it seems to matter, or is "" if the program has named it.
+func fileProblem(n *startup.Node, f startup.File, when string) problem {
+	directory := path.Dir(f.Path)
+	if f.Creates && !exists(n, directory) {
 		return problem{
-			what: fmt.Sprintf("can't create %s, because the directory %s is missing%s", last.Path, directory, when),
+			what: fmt.Sprintf("can't create %s, because the directory %s is missing%s", f.Path, directory, when),
 			remedy: fmt.Sprintf("add the directory to %s, as in fstest.MapFS{%q: {Mode: fs.ModeDir}}.",
 				field(n, "Files"), directory[1:]),
 		}
 	}
 	p := problem{
-		what:   "does not find " + last.Path + when,
-		remedy: fmt.Sprintf("add it to %s, as in fstest.MapFS{%q: {Data: data}}", field(n, "Files"), last.Path[1:]),
+		what:   "does not find " + f.Path + when,
+		remedy: fmt.Sprintf("add it to %s, as in fstest.MapFS{%q: {Data: data}}", field(n, "Files"), f.Path[1:]),
 	}
-	if path.Ext(last.Path) == "" {
+	if path.Ext(f.Path) == "" {
 		p.remedy += ", or with {Mode: fs.ModeDir} if it is a directory"
 	}
 	p.remedy += "."
-	if len(search) > 1 {
-		p.what = "does not find " + describeSearch(search) + when
-		p.remedy = "add one of them to " + field(n, "Files") + ", an fs.FS such as fstest.MapFS whose root is /."
-	}
-	if strings.HasPrefix(last.Path, "/usr/share/zoneinfo/") {
+	if strings.HasPrefix(f.Path, "/usr/share/zoneinfo/") {
 		p.remedy = "correct the name of the time zone. A machine has all that Go knows."
 	}
 	return p
-}
-
-// describeSearch returns words such as "config.* in /etc/app or /root/.app".
-func describeSearch(search []startup.File) string {
-	name := path.Base(search[0].Path)
-	var directories []string
-	for _, f := range search {
-		if path.Base(f.Path) != name {
-			name = stem(f.Path) + ".*"
-		}
-		if !slices.Contains(directories, path.Dir(f.Path)) {
-			directories = append(directories, path.Dir(f.Path))
-		}
-	}
-	return name + " in " + strings.Join(directories, " or ")
 }
 
 // missingProgram returns the program that package os/exec has not found, or "". It does without package regexp, whose
