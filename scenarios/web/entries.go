@@ -24,30 +24,21 @@ func countMentions(answers []string, name string) int {
 
 // countAlike is countMentions for entries that differ only in words with a digit. Others may say what has become of the
 // thing, as in a log of events.
-func countAlike(answers []string, name string) int { return countEqual(answers, name, wordWithDigit) }
-
-// countSame is countMentions for entries that differ only in what can be nothing but an ID or a time.
-func countSame(answers []string, name string) int { return countEqual(answers, name, idOrTime) }
-
-var (
-	wordWithDigit = regexp.MustCompile(`[\w.:+-]*\d[\w.:+-]*`)
-	idOrTime      = regexp.MustCompile(`(?i)id"?[:=] ?"?[\w-]+|[\w.:+-]{6,}\d[\w.:+-]*|[\w.:+-]*\d[\w.:+-]{6,}`)
-)
-
-// countEqual returns the most entries with a name that are equal without what a pattern matches.
-func countEqual(answers []string, name string, varying *regexp.Regexp) int {
+func countAlike(answers []string, name string) int {
 	counts := make(map[string]int)
 	for _, e := range elementsWith(answers, name) {
 		text, _ := json.Marshal(e) // it was JSON
-		counts[varying.ReplaceAllString(string(text), "")]++
+		counts[wordWithDigit.ReplaceAllString(string(text), "")]++
 	}
 	if len(counts) == 0 {
 		for line := range strings.Lines(strings.Join(answers, "\n")) {
-			counts[varying.ReplaceAllString(strings.TrimSpace(line), "")] += strings.Count(line, name)
+			counts[wordWithDigit.ReplaceAllString(strings.TrimSpace(line), "")] += strings.Count(line, name)
 		}
 	}
 	return slices.Max(append(slices.Sorted(maps.Values(counts)), 0))
 }
+
+var wordWithDigit = regexp.MustCompile(`[\w.:+-]*\d[\w.:+-]*`)
 
 // elementsWith returns the entries with a name of those answers that are JSON.
 func elementsWith(answers []string, name string) (elements []any) {

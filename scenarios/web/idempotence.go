@@ -179,11 +179,7 @@ func (v *verifier) findDuplicate(r *record) (seen sighting, found bool, err erro
 }
 
 func (v *verifier) describeCopies(r *record, entries int) string {
-	text := fmt.Sprintf("%d entries have %#q, where one creation gives %d", entries, r.Name, v.mentions)
-	if v.copiesMayBeStates {
-		text += ". Most things have such entries; if they are states of one thing, let Service.Read or List select only the things"
-	}
-	return text
+	return fmt.Sprintf("%d entries have %#q, where one creation gives %d", entries, r.Name, v.mentions)
 }
 
 // findAlias looks for a second thing under an ID that a repetition has returned.

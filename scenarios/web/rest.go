@@ -1,9 +1,6 @@
 package web
 
-import (
-	"cmp"
-	"slices"
-)
+import "cmp"
 
 // When all checks have passed, most runs go on for [scenarios.Setup.Rest], and then look again. Minutes have passed by
 // then, in which a correct service may have written about its things in a log. So only entries that are alike count as copies.
@@ -99,53 +96,15 @@ const lateLoss = "lost creation"
 
 // lossOf returns the finding for such a thing, or none if the run excuses it.
 func (v *verifier) lossOf(lost *record, seen sighting) finding {
-	if v.hasLostOlder(lost) {
-		seen.text += ", and older things are gone too"
-	}
 	if !seen.cutShort && v.excusesAbsence() {
 		return finding{}
 	}
 	return finding{durability, lateLoss, lost.wasAcknowledged(), seen}
 }
 
-// hasLostOlder reports whether the oldest thing is gone as well as a newer one, which suggests that things expire.
-func (v *verifier) hasLostOlder(lost *record) bool {
-	isOlder := func(r *record) bool {
-		return r.created && !r.deleted && !r.doubtful && max(r.creation.ended, r.lastRepetition) < lost.creation.began
-	}
-	oldest := slices.IndexFunc(v.attempted, isOlder)
-	if oldest < 0 {
-		return false
-	}
-	seen, err := v.view.find(v.attempted[oldest])
-	return err == nil && !seen.there
-}
-
 // hasCopies reports whether some answers have a thing more than once.
 func (v *verifier) hasCopies(r *record, answers []string) bool {
-	if countAlike(answers, r.Name) <= v.mentions {
-		return false
-	}
-	// Entries that differ in a small number may be two charges, or two states of one order. Only the test can tell.
-	if countSame(answers, r.Name) <= v.mentions && !v.consumes {
-		v.copiesMayBeStates = v.mostHaveCopies()
-	}
-	return true
-}
-
-func (v *verifier) mostHaveCopies() bool {
-	there, repeated := 0, 0
-	for _, other := range v.attempted {
-		seen, err := v.view.find(other)
-		if err != nil || !seen.there {
-			continue
-		}
-		there++
-		if countAlike(seen.answers, other.Name) > v.mentions {
-			repeated++
-		}
-	}
-	return repeated > max(there/2, 1)
+	return countAlike(answers, r.Name) > v.mentions
 }
 
 func (v *verifier) duplicateOf(r *record, answers []string) finding {
@@ -165,17 +124,13 @@ func (v *verifier) drainAgain() {
 	after := v.deliveries()
 
 	isAgain := func(r *record) bool { return countMentions(after, r.Name) > countMentions(before, r.Name) }
-	delivered := slices.DeleteFunc(slices.Clone(v.attempted), func(r *record) bool { return countMentions(before, r.Name) == 0 })
 	for _, r := range v.things() {
-		if !isAgain(r) || !v.mustBeSingle(r) || !v.hasCopies(r, after) {
-			continue
+		if isAgain(r) && v.mustBeSingle(r) && v.hasCopies(r, after) {
+			found := v.duplicateOf(r, after)
+			found.seen.text += ". If the queue waits for acknowledgements, let Service.List send them"
+			v.reportAtRest(r, found)
+			return
 		}
-		found := v.duplicateOf(r, after)
-		if all(delivered, isAgain) {
-			found.seen.text += ". All things are delivered again; if the queue waits for acknowledgements, let Service.List send them"
-		}
-		v.reportAtRest(r, found)
-		return
 	}
 }
 

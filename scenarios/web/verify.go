@@ -17,8 +17,6 @@ type verifier struct {
 	patience time.Duration
 
 	lastTrials []*trial // which show that it serves again
-
-	copiesMayBeStates bool // most things have a second entry that differs in a small number
 }
 
 func (s *session) verify() {

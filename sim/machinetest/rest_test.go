@@ -196,7 +196,7 @@ func TestLogAboutThingsIsNoDuplicate(t *testing.T) {
 
 // The service numbers its entries. A second one may be another state of a thing, or another charge for it.
 func TestEntriesThatDifferInANumberAreCopies(t *testing.T) {
-	for copied, want := range map[int]string{1: "where one creation gives 1", 100: "if they are states of one thing"} {
+	for _, copied := range []int{1, 100} {
 		numbers := func(p *poller) {
 			if !p.after(time.Minute) {
 				return
@@ -208,7 +208,8 @@ func TestEntriesThatDifferInANumberAreCopies(t *testing.T) {
 				}
 			}
 		}
-		mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, numbers, nil), resting()), "duplicate", want)
+		mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, numbers, nil), resting()), "duplicate",
+			"where one creation gives 1")
 	}
 }
 
