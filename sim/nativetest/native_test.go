@@ -205,7 +205,7 @@ func TestDoctorNamesTheProcessorsRandomNumbers(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := report.Finding
-	if f == nil || f.Cause != doctor.Processor || !strings.Contains(f.Why, "RDRAND or RDSEED in save_lottery of program") {
-		t.Errorf("got %v, want the function that has the instruction", f)
+	if f == nil || f.Cause != doctor.Processor || !strings.Contains(f.Why, "the native program") {
+		t.Errorf("got %v, want the processor as the cause", f)
 	}
 }

@@ -24,9 +24,9 @@ func (r *Run) StartFamily(s Start) (*Family, error) {
 	program := s.Binary.Native
 	s.Kernel.BeNative(program.Executable(), program.Files)
 	if r.Natives == nil {
-		r.Natives = make(map[string]Native)
+		r.Natives = make(map[string]bool)
 	}
-	r.Natives[s.Name] = program
+	r.Natives[s.Name] = true
 	l := &Life{system: s.System, binary: s.Binary}
 	if program.Obstacle == "" {
 		var err error

@@ -20,17 +20,14 @@ type Run struct {
 	builds []Build
 	starts map[string]int
 
-	// Natives has the native programs that were started, by the names of their machines.
-	Natives map[string]Native
+	// Natives has the names of the machines on which a native program was started.
+	Natives map[string]bool
 
 	names, texts []string // see Describe
 
 	// ObstacleInC is set when a program does in C code what no simulated machine can: its main package, and what that is.
 	ObstacleInC struct{ Package, What string }
 }
-
-// A Native is what all platforms know of a native.Program.
-type Native interface{ ProcessorRandomness() []string }
 
 // Options say which processes a [Run] uses.
 type Options struct {

@@ -3,9 +3,7 @@
 package native
 
 import (
-	"bytes"
 	"debug/elf"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -33,7 +31,7 @@ var askKernel = []byte{
 
 // Patch implements [linux.Installation].
 func (in *Installation) Patch(path string) linux.Patch {
-	if !isLibstdcxx(path) {
+	if !strings.HasPrefix(filepath.Base(path), "libstdc++.so") {
 		return linux.Patch{}
 	}
 	found, known := in.patches.Load(path)
@@ -43,8 +41,6 @@ func (in *Installation) Patch(path string) linux.Patch {
 	}
 	return found.(linux.Patch)
 }
-
-func isLibstdcxx(path string) bool { return strings.HasPrefix(filepath.Base(path), "libstdc++.so") }
 
 func patchOfRandomDevice(path string) (patch linux.Patch) {
 	f, err := elf.Open(path)
@@ -63,50 +59,4 @@ func patchOfRandomDevice(path string) (patch linux.Patch) {
 		}
 	}
 	return patch
-}
-
-// ProcessorRandomness returns the first functions of a program and its libraries that seem to have RDRAND or RDSEED.
-func (p *Program) ProcessorRandomness() (places []string) {
-	const most = 3
-	for _, path := range slices.Concat([]string{p.Executable()}, p.Libraries) {
-		if isLibstdcxx(path) {
-			continue
-		}
-		for _, offset := range randomInstructions(path) {
-			place := fmt.Sprintf("%s of %s", Place(path, offset).Function, filepath.Base(path))
-			if !slices.Contains(places, place) {
-				places = append(places, place)
-			}
-			if len(places) == most {
-				return places
-			}
-		}
-	}
-	return places
-}
-
-// randomInstructions returns their offsets in a file. It does not disassemble, so it takes only those bytes for one that
-// are soon followed by a test of the carry flag, which says whether the instruction has succeeded.
-func randomInstructions(path string) (offsets []int64) {
-	const window = 16
-	testsOfCarry := [][]byte{{0x72}, {0x73}, {0x0f, 0x42}, {0x0f, 0x43}, {0x0f, 0x82}, {0x0f, 0x83}, {0x0f, 0x92}, {0x0f, 0x93}}
-	f, err := elf.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer f.Close()
-	text := f.Section(".text")
-	if text == nil {
-		return nil
-	}
-	code, _ := text.Data() // a part of it is as good
-	for i := 0; i+window < len(code); i++ {
-		if code[i] != 0x0f || code[i+1] != 0xc7 || code[i+2] < 0xf0 {
-			continue
-		}
-		if slices.ContainsFunc(testsOfCarry, func(test []byte) bool { return bytes.Contains(code[i+3:i+window], test) }) {
-			offsets = append(offsets, int64(text.Offset)+int64(i))
-		}
-	}
-	return offsets
 }

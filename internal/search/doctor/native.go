@@ -1,7 +1,5 @@
 package doctor
 
-import "strings"
-
 // inNativeProgram corrects the diagnosis if the runs first differ in what a native program does. The simulation decides
 // its addresses, its clocks and the order of its threads, so few causes are left.
 func inNativeProgram(found diagnosis, d *Difference, r *recording) diagnosis {
@@ -9,14 +7,8 @@ func inNativeProgram(found diagnosis, d *Difference, r *recording) diagnosis {
 		return found
 	}
 	name := r.programs()[d.First[0].Node]
-	program := r.natives[name]
-	if program == nil {
+	if !r.natives[name] {
 		return found
 	}
-	why := "The first difference is in what the native program of " + name + " does."
-	places := program.ProcessorRandomness()
-	if len(places) > 0 {
-		why += " It seems to have RDRAND or RDSEED in " + strings.Join(places, ", and in ") + "."
-	}
-	return diagnosis{Processor, false, why}
+	return diagnosis{Processor, false, "The first difference is in what the native program of " + name + " does."}
 }

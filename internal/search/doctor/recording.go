@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"regexp"
-	"seedbed.example/internal/guest/child"
+
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
@@ -19,8 +19,8 @@ type recording struct {
 	events  []sim.TraceEvent
 	verdict string
 
-	machines bool                    // the world has some
-	natives  map[string]child.Native // by the names of their machines
+	machines bool            // the world has some
+	natives  map[string]bool // by the names of their machines
 }
 
 func record(ctx context.Context, s *runner.Scenario, config runner.Config) (*recording, error) {
