@@ -79,44 +79,31 @@ func (w *Host) AwaitPrograms(bound time.Duration, heal func(), mayExit ...engine
 	if !w.machines {
 		return
 	}
-	watch := crashloop.Watch{
-		World: w, Bound: min(bound, engine.MaxTime/4), RestartAfter: w.Options().RestartAfter, Heal: heal,
-		Patient:  !w.surroundings.Purpose.Disturbs(),
-		Violated: func() bool { return len(w.Violations()) > 0 },
-		Server:   func(number int) crashloop.Server { return watchedServer{w.actor(engine.NodeID(number))} },
-		Excuse:   w.excuseExits,
-	}
+	watch := loopWatch{Host: w, bound: min(bound, engine.MaxTime/4)}
 	w.allowExits(mayExit)
 	for _, a := range w.actors() {
 		if a.lives != nil && !a.IsProcess() && !slices.Contains(mayExit, a.ID()) {
-			watch.Programs = append(watch.Programs, watchedServer{a})
+			watch.programs = append(watch.programs, a)
 		}
 	}
-	watch.Run()
+	if heal != nil {
+		watch.reportBrief()
+		watch.awaitFirstExit()
+		watch.awaitStarts(heal)
+	}
+	// An excuse can hide a program that never works. A hunt notices if this situation occurs in none of its runs.
+	for _, p := range watch.programs {
+		w.Sometimes(p.Name+crashloop.StaysUp, !watch.unsettled(p))
+	}
 }
 
 // excuseExits counts a possible crash loop. A single exit is how many programs answer an error, and is not worth a line.
-func (w *Host) excuseExits(p crashloop.Server, disk crashloop.Disk) {
+func (w *Host) excuseExits(p *actor, disk crashloop.Disk) {
 	w.Examined.Count("", evidence.ExcusedExits, 1)
-	r := p.Record()
+	r := p.lives
 	if r.Failures > 1 {
-		w.Examined.AddDiskExcuse(evidence.NewDiskExcuse("a possible crash loop", p.Name(), r.Last.Cause, disk.Faults()))
+		w.Examined.AddDiskExcuse(evidence.NewDiskExcuse("a possible crash loop", p.Name, r.Last.Cause, disk.Faults()))
 	}
-}
-
-// A watchedServer implements [crashloop.Server].
-type watchedServer struct{ a *actor }
-
-func (s watchedServer) Name() string         { return s.a.Name }
-func (s watchedServer) Up() bool             { return s.a.Up }
-func (s watchedServer) Corrupt() bool        { return s.a.UsedDisk() != nil && s.a.UsedDisk().Corrupt() }
-func (s watchedServer) HaltedWithDisk() bool { return s.a.UsedDisk() != nil && s.a.HaltReason != nil }
-
-func (s watchedServer) Record() *crashloop.Record {
-	if s.a.lives == nil {
-		return nil
-	}
-	return &s.a.lives.Record
 }
 
 // BlockedGoroutines returns lines that say where the goroutines of a machine or a Go program wait, and who holds the

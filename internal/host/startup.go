@@ -59,7 +59,7 @@ func (w *Host) Hurried() bool { return w.starts.hurried }
 
 // Startup returns what the programs have needed so far. The world may be closed.
 func (w *Host) Startup() startup.World {
-	all := startup.World{Nodes: make([]startup.Node, len(w.Actors())+1), Disturbed: w.starts.faulted, Hurried: w.starts.hurried}
+	all := startup.World{Nodes: make([]startup.Node, len(w.Actors())+1), Disturbed: w.starts.faulted}
 	for _, a := range w.actors() {
 		n := &all.Nodes[a.ID()]
 		n.Name, n.Number, n.Client = a.Name, int(a.ID()), a.Client != 0

@@ -1,10 +1,11 @@
-// Package crashloop decides whether a program keeps exiting, and whether something excuses that or a panic. The engine
-// only keeps a [Record] of each machine.
+// Package crashloop has the facts that show whether a program keeps exiting, and whether something excuses that or a panic.
+// Package host keeps a [Record] of each machine, and judges it.
 package crashloop
 
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -69,3 +70,9 @@ func (r *Record) Looping(now, restartAfter time.Duration) bool {
 	const leastExits = 3
 	return r.Failures >= leastExits && now-r.Last.At <= 2*(restartAfter+r.Last.lasted)
 }
+
+// StaysUp ends the name of the situation of each program. Saved hunts have these names as keys.
+const StaysUp = " stays up"
+
+// MachineOf returns the machine that such a situation is about.
+func MachineOf(situation string) (name string, ok bool) { return strings.CutSuffix(situation, StaysUp) }

@@ -12,7 +12,6 @@ type World struct {
 	Nodes []Node // by their numbers; there is no number 0
 
 	Disturbed bool // there was a fault, which the test may have made by itself
-	Hurried   bool // a program was restarted less often than usual, so the run is not that of its seed
 }
 
 // A Node is a server or a client.
