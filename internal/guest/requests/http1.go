@@ -149,10 +149,7 @@ func (h *http1) takeAnswer(s *stream) bool {
 		return s.stop()
 	}
 	request := h.waiting[0]
-	switch {
-	case status == 101 && strings.EqualFold(p.head.get("upgrade"), "h2c") && request.Request.Complete:
-		return s.switchToHTTP2(request.Exchange)
-	case status != 101 && status < 200: // such as 100 Continue: the real answer follows
+	if status != 101 && status < 200 { // such as 100 Continue: the real answer follows
 		*p = http1Side{}
 		return true
 	}

@@ -48,14 +48,11 @@ type frame struct {
 	payload     []byte
 }
 
-// switchToHTTP2 decodes the rest of the stream as HTTP/2. After an upgrade, the answer to its request is in stream 1.
-func (s *stream) switchToHTTP2(upgraded *Exchange) bool {
+// switchToHTTP2 decodes the rest of the stream as HTTP/2.
+func (s *stream) switchToHTTP2() bool {
 	h := &http2{hpack: [2]HPACK{s.newHPACK(), s.newHPACK()}}
 	if h.hpack[fromClient] == nil {
 		return s.stop()
-	}
-	if upgraded != nil {
-		h.streams = []h2Request{{1, upgraded}}
 	}
 	s.decoder = h
 	return true

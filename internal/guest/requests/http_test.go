@@ -77,10 +77,6 @@ var http1Dialogues = []dialogue{
 	}, []string{"GET /ws (upgrade: websocket)", "101 Switching Protocols (upgrade: websocket), to GET /ws"}},
 	{"a refused upgrade", []act{client("GET /ws HTTP/1.1\r\nUpgrade: x\r\n\r\n", get), server(empty, empty)},
 		[]string{"GET /ws (upgrade: x)", "200 OK, to GET /ws", "GET /a", "200 OK, to GET /a"}},
-	{"h2c", []act{
-		client("GET /a HTTP/1.1\r\nUpgrade: h2c\r\n\r\n"), server("HTTP/1.1 101 X\r\nUpgrade: h2c\r\n\r\n", headers(endStream, 1, ":status=404")),
-		client(preface, headers(endStream, 3, ":method=GET", ":path=/b")),
-	}, []string{"GET /a (upgrade: h2c)", "404 Not Found, to GET /a", "GET /b | arrived, never answered"}},
 	{"TLS in a tunnel", []act{
 		client("CONNECT x:443 HTTP/1.1\r\nProxy-Authorization: Basic abc\r\n\r\n"), server("HTTP/1.1 200 OK\r\n\r\n"),
 		client(hello), server(hello), encrypts(fromServer, ""), encrypts(fromClient, get[:9]), encrypts(fromClient, get[9:]),

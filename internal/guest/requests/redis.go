@@ -14,7 +14,6 @@ type redis struct {
 
 	subscriber    bool // the client has subscribed, so arrays may be messages
 	confirmations int  // that the server still owes for the channels of the last command, after its reply
-	silent, skips bool // the client wants no replies, or none to its next command
 }
 
 type redisCommand struct {
@@ -64,8 +63,9 @@ func (r *redis) takeCommand(s *stream, value []token) bool {
 	rest := strings.Join(shown[len(key):], " ")
 	m.Body, m.whole.Body = beginning(rest, maxBody), beginning(rest, maxWhole)
 	r.subscriber = r.subscriber || strings.HasSuffix(c.name, "SUBSCRIBE")
-	if r.getsReply(words) {
-		r.waiting = append(r.waiting, c)
+	r.waiting = append(r.waiting, c)
+	if c.name == "CLIENT" && len(words) > 1 && strings.EqualFold(words[1], "REPLY") { // then not each command has a reply
+		return s.stop()
 	}
 	return true
 }
@@ -132,23 +132,6 @@ func formatArguments(name string, arguments []string) (shown []string) {
 		}
 	}
 	return shown
-}
-
-// getsReply reports whether the server replies to a command, which CLIENT REPLY decides.
-func (r *redis) getsReply(words []string) bool {
-	skipped := r.skips
-	r.skips = false
-	if len(words) == 3 && strings.EqualFold(words[0], "CLIENT") && strings.EqualFold(words[1], "REPLY") {
-		switch strings.ToUpper(words[2]) {
-		case "ON":
-			r.silent, skipped = false, false
-		case "OFF":
-			r.silent = true
-		case "SKIP":
-			r.skips, skipped = true, true
-		}
-	}
-	return !r.silent && !skipped
 }
 
 func (r *redis) takeReply(s *stream, value []token) {

@@ -27,7 +27,7 @@ var redisDialogues = []dialogue{
 	{"a list that looks like a message", []act{client(command("LRANGE", "l")), server(command("message", "a"))},
 		[]string{"LRANGE l", "[message a], to LRANGE l"}},
 	{"a skipped reply", []act{client(command("CLIENT", "REPLY", "SKIP"), command("DEL", "k"), command("PING")), server("+PONG\r\n")},
-		[]string{"CLIENT REPLY SKIP | arrived, never answered", "DEL k | arrived, never answered", "PING", "PONG, to PING"}},
+		[]string{"CLIENT REPLY SKIP | arrived, and the rest of the connection is not understood"}},
 	{"long values", []act{client(command("SET", "k", strings.Repeat("v", 5000))), server(command(strings.Split(strings.Repeat("x", 600), "")...))},
 		[]string{"SET k " + strings.Repeat("v", maxBody) + "...", "[" + strings.Repeat("x ", maxBody/2-1) + "x..., to SET k"}},
 	{"passwords", []act{

@@ -30,7 +30,7 @@ func (sniffer) step(s *stream, _ side) bool {
 	line = bytes.TrimSuffix(line, []byte("\r"))
 	switch {
 	case string(line) == "PRI * HTTP/2.0":
-		return s.switchToHTTP2(nil)
+		return s.switchToHTTP2()
 	case line[0] == '*' && len(rest) == 0:
 		return false
 	case line[0] == '*' && rest[0] == '$':
