@@ -317,22 +317,3 @@ func timeOf(t syscall.Timespec, old, now time.Time) (_ time.Time, ok bool) {
 	}
 	return time.Unix(t.Sec, t.Nsec), t.Nsec >= 0 && t.Nsec < 1e9
 }
-
-// statfs describes the disk.
-func (k *Kernel) statfs(c *Call) (uintptr, syscall.Errno) {
-	if c.Number == syscall.SYS_STATFS {
-		if _, errno := k.existing(atCurrent, c.String(0), 0); errno != 0 {
-			return 0, errno
-		}
-	} else if k.descriptor(c.Int(0)) == nil {
-		return 0, syscall.EBADF
-	}
-	const ext4 = 0xef53
-	size, free := k.host.Disk().Space()
-	*value[syscall.Statfs_t](c, 1) = syscall.Statfs_t{
-		Type: ext4, Bsize: blockSize, Frsize: blockSize, Namelen: longestName,
-		Blocks: uint64(size.Blocks), Bfree: uint64(free.Blocks), Bavail: uint64(free.Blocks),
-		Files: uint64(size.Inodes), Ffree: uint64(free.Inodes),
-	}
-	return 0, 0
-}

@@ -77,9 +77,7 @@ func (d *descriptor) inode() *simdisk.Inode {
 		return o.node
 	case *device:
 		return o.node
-	case *generated:
-		return o.node
-	case *installedFile:
+	case *readOnlyFile:
 		return o.node
 	}
 	return nil

@@ -29,11 +29,22 @@ type endpoint struct {
 	udp       *udpSocket // nil for TCP
 }
 
-func (e *endpoint) unspecified() netip.Addr {
-	if e.version6 {
-		return netip.IPv6Unspecified()
+func (e *endpoint) name() address {
+	switch {
+	case e.local.IsValid():
+		return address{ip: e.local}
+	case e.version6:
+		return address{ip: netip.AddrPortFrom(netip.IPv6Unspecified(), 0)}
 	}
-	return netip.IPv4Unspecified()
+	return address{ip: netip.AddrPortFrom(netip.IPv4Unspecified(), 0)}
+}
+
+// autobind gives the endpoint a port if it has none.
+func (e *endpoint) autobind(k *Kernel) syscall.Errno {
+	if e.local.IsValid() {
+		return 0
+	}
+	return k.bindEndpoint(e, e.name().ip)
 }
 
 // destination returns the address that packets for to go to. Linux takes an unspecified one for the

@@ -21,8 +21,8 @@ const (
 	anonymousFS
 )
 
-// magicNumbers are the types that statfs reports for what is not the disk.
-var magicNumbers = [...]int64{procFS: 0x9fa0, pipeFS: 0x50495045, socketFS: 0x534f434b, anonymousFS: 0x09041934}
+// magicNumbers are the types that statfs reports. The disk has that of ext4.
+var magicNumbers = [...]int64{diskFS: 0xef53, procFS: 0x9fa0, pipeFS: 0x50495045, socketFS: 0x534f434b, anonymousFS: 0x09041934}
 
 func fileSystemOf(n *simdisk.Inode) fileSystem {
 	if inProc(n) {
@@ -48,22 +48,31 @@ func (d *descriptor) fileSystem() fileSystem {
 
 // statFileSystem answers statfs and fstatfs.
 func (k *Kernel) statFileSystem(c *Call) (uintptr, syscall.Errno) {
-	on := diskFS
+	var on fileSystem
 	if c.Number == syscall.SYS_FSTATFS {
-		if d := k.descriptor(c.Int(0)); d != nil {
-			on = d.fileSystem()
+		d := k.descriptor(c.Int(0))
+		if d == nil {
+			return 0, syscall.EBADF
 		}
-	} else if n, errno := k.existing(atCurrent, c.String(0), 0); errno == 0 {
-		if on = fileSystemOf(n); k.special(n) != nil {
+		on = d.fileSystem()
+	} else {
+		n, errno := k.existing(atCurrent, c.String(0), 0)
+		if errno != 0 {
+			return 0, errno
+		}
+		on = fileSystemOf(n)
+		if k.special(n) != nil {
 			on = k.special(n).fileSystem()
 		}
 	}
+
+	s := syscall.Statfs_t{Type: magicNumbers[on], Bsize: blockSize, Frsize: blockSize, Namelen: longestName}
 	if on == diskFS {
-		return k.statfs(c) // which also reports the errors
+		size, free := k.host.Disk().Space()
+		s.Blocks, s.Bfree, s.Bavail = uint64(size.Blocks), uint64(free.Blocks), uint64(free.Blocks)
+		s.Files, s.Ffree = uint64(size.Inodes), uint64(free.Inodes)
 	}
-	*value[syscall.Statfs_t](c, 1) = syscall.Statfs_t{
-		Type: magicNumbers[on], Bsize: blockSize, Frsize: blockSize, Namelen: longestName,
-	}
+	*value[syscall.Statfs_t](c, 1) = s
 	return 0, 0
 }
 

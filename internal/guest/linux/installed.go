@@ -4,7 +4,6 @@ package linux
 
 import (
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"strconv"
@@ -117,68 +116,30 @@ func (k *Kernel) noteReadOnly(c *Call) {
 	}
 }
 
-// An installedFile is such a regular file, opened. It keeps no real descriptor, since nothing closes it in a crash.
-type installedFile struct {
-	node     *simdisk.Inode
-	position int64
+// An installedFile is the real path of such a regular file. It keeps no real descriptor, since nothing closes it in a crash.
+type installedFile string
+
+func (f installedFile) open() (int, error) {
+	return syscall.Open(string(f), syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
 }
 
-func (f *installedFile) open() (int, syscall.Errno) {
-	_, realPath := installedAs(f.node)
-	descriptor, err := syscall.Open(realPath, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
-	errno, _ := err.(syscall.Errno)
-	return descriptor, errno
-}
-
-func (f *installedFile) readAt(d *descriptor, p []byte, offset int64) (int, syscall.Errno) {
-	if !d.readable() {
-		return 0, syscall.EBADF
-	}
-	descriptor, errno := f.open()
-	if errno != 0 {
-		return 0, errno
+// ReadAt implements [io.ReaderAt].
+func (f installedFile) ReadAt(p []byte, offset int64) (int, error) {
+	descriptor, err := f.open()
+	if err != nil {
+		return 0, err
 	}
 	defer syscall.Close(descriptor)
 	n, err := syscall.Pread(descriptor, p, offset)
-	errno, _ = err.(syscall.Errno)
-	return max(n, 0), errno
+	return max(n, 0), err
 }
-
-func (f *installedFile) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	n, errno := f.readAt(d, p, f.position)
-	f.position += int64(n)
-	return n, errno
-}
-
-func (f *installedFile) seek(to int64, whence int) (uintptr, syscall.Errno) {
-	switch whence {
-	case io.SeekStart:
-	case io.SeekCurrent:
-		to += f.position
-	case io.SeekEnd:
-		size, _ := installedAs(f.node)
-		to += size
-	default:
-		return 0, syscall.EINVAL
-	}
-	if to < 0 {
-		return 0, syscall.EINVAL
-	}
-	f.position = to
-	return uintptr(to), 0
-}
-
-func (f *installedFile) write(*descriptor, []byte) (int, syscall.Errno) { return 0, syscall.EBADF }
-
-func (f *installedFile) stat(s *syscall.Stat_t) { fillStat(s, f.node) }
-
-func (f *installedFile) close() {}
 
 // mapInstalled maps the real file. It is open only for reading, so no mapping can change it.
-func (k *Kernel) mapInstalled(c *Call, f *installedFile) (uintptr, syscall.Errno) {
-	descriptor, errno := f.open()
-	if errno != 0 {
-		return 0, errno
+func (k *Kernel) mapInstalled(c *Call, node *simdisk.Inode) (uintptr, syscall.Errno) {
+	_, realPath := installedAs(node)
+	descriptor, err := installedFile(realPath).open()
+	if err != nil {
+		return 0, errnoOf(err)
 	}
 	defer syscall.Close(descriptor)
 	args := c.Args
@@ -187,8 +148,7 @@ func (k *Kernel) mapInstalled(c *Call, f *installedFile) (uintptr, syscall.Errno
 	if errno != 0 {
 		return 0, errno
 	}
-	m := mapping{from: address, to: address + pages(args[1]), offset: int64(args[5]), remote: c.Remote != nil}
-	_, m.path = installedAs(f.node)
+	m := mapping{from: address, to: address + pages(args[1]), offset: int64(args[5]), path: realPath, remote: c.Remote != nil}
 	k.forget(m.from, m.to)
 	k.mappings = append(k.mappings, m)
 	k.releaseUnmapped()

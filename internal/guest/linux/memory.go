@@ -150,8 +150,8 @@ func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 		if offset < 0 || offset%pageSize != 0 || length == 0 {
 			return 0, syscall.EINVAL
 		}
-		if f, ok := d.object.(*installedFile); ok {
-			return k.mapInstalled(c, f)
+		if f, ok := d.object.(*readOnlyFile); ok && isInstalled(f.node) {
+			return k.mapInstalled(c, f.node)
 		}
 		m.opened = d
 		f, errno := mayMap(d, protection, flags)

@@ -25,14 +25,6 @@ func (s *netlinkSocket) peer() (address, syscall.Errno)      { return address{},
 func (s *netlinkSocket) shutdown(int) syscall.Errno          { return syscall.EOPNOTSUPP }
 func (s *netlinkSocket) close()                              {}
 
-func (s *netlinkSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.receive(&message{data: p, blocks: d.blocks()})
-}
-
-func (s *netlinkSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.send(&message{data: p, blocks: d.blocks()})
-}
-
 func (s *netlinkSocket) receive(m *message) (int, syscall.Errno) {
 	return s.retry(m.waits(), reading, func() (int, syscall.Errno) {
 		if len(s.answers) == 0 {

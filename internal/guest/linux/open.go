@@ -197,9 +197,11 @@ func (k *Kernel) descriptorOf(node *simdisk.Inode, flags int) *descriptor {
 	case node.Mode.Type()&fs.ModeCharDevice != 0:
 		return &descriptor{object: &device{k, node}, flags: flags}
 	case node.Mode.IsRegular() && isInstalled(node):
-		return &descriptor{object: &installedFile{node: node}, flags: flags}
+		size, realPath := installedAs(node)
+		return &descriptor{object: newReadOnlyFile(node, installedFile(realPath), size), flags: flags}
 	case node.Mode.IsRegular() && node.Target != "":
-		return &descriptor{object: &generated{strings.NewReader(k.generate(node.Target)), node}, flags: flags}
+		text := strings.NewReader(k.generate(node.Target))
+		return &descriptor{object: newReadOnlyFile(node, text, text.Size()), flags: flags}
 	}
 	node.Open()
 	f := &file{kernel: k, node: node, failures: node.Failures(), diskFailures: k.host.Disk().Failures()}

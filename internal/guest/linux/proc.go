@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"seedbed.example/internal/simdisk"
@@ -214,13 +213,7 @@ func (k *Kernel) special(n *simdisk.Inode) *descriptor {
 	return k.descriptorNamed(n.Target)
 }
 
-// A generated is an open file whose contents the kernel has made.
-type generated struct {
-	*strings.Reader
-	node *simdisk.Inode
-}
-
-// generate returns the contents of such a file, whose Target is the path of its generator.
+// generate returns the contents of a file whose Target is the path of its generator.
 func (k *Kernel) generate(path string) string {
 	for _, g := range generators {
 		if g.path == path {
@@ -229,30 +222,3 @@ func (k *Kernel) generate(path string) string {
 	}
 	panic("linux: nothing generates " + path)
 }
-
-func (g *generated) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	if !d.readable() {
-		return 0, syscall.EBADF
-	}
-	n, _ := g.Read(p)
-	return n, 0
-}
-
-func (g *generated) readAt(_ *descriptor, p []byte, offset int64) (int, syscall.Errno) {
-	n, _ := g.ReadAt(p, offset)
-	return n, 0
-}
-
-func (g *generated) seek(offset int64, whence int) (uintptr, syscall.Errno) {
-	position, err := g.Seek(offset, whence)
-	if err != nil {
-		return 0, syscall.EINVAL
-	}
-	return uintptr(position), 0
-}
-
-func (g *generated) write(*descriptor, []byte) (int, syscall.Errno) { return 0, syscall.EBADF }
-
-func (g *generated) stat(s *syscall.Stat_t) { fillStat(s, g.node) }
-
-func (g *generated) close() {}

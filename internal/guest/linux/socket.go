@@ -86,6 +86,17 @@ func (s *settings) takeError() syscall.Errno {
 	return err
 }
 
+func (s *settings) read(d *descriptor, p []byte) (int, syscall.Errno) {
+	m := message{data: p, blocks: d.blocks()}
+	n, errno := d.object.(socket).receive(&m)
+	s.kernel.releaseAll(m.rights)
+	return n, errno
+}
+
+func (*settings) write(d *descriptor, p []byte) (int, syscall.Errno) {
+	return d.object.(socket).send(&message{data: p, blocks: d.blocks()})
+}
+
 // enough returns how many bytes of a stream a call waits for.
 func (s *settings) enough(m *message) int {
 	if m.has(syscall.MSG_WAITALL) {

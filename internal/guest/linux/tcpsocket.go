@@ -114,10 +114,8 @@ func (s *tcpSocket) listen(backlog int) syscall.Errno {
 		s.listener.SetBacklog(backlog)
 		return 0
 	}
-	if !s.local.IsValid() {
-		if errno := s.bind(address{ip: netip.AddrPortFrom(s.unspecified(), 0)}); errno != 0 {
-			return errno
-		}
+	if errno := s.autobind(s.kernel); errno != 0 {
+		return errno
 	}
 	s.listening = true
 	if !s.kernel.free(&s.endpoint) {
@@ -243,13 +241,6 @@ func (k *Kernel) dial(from netip.Addr, port uint16, to netip.AddrPort) *tcp.Conn
 	return nil
 }
 
-func (s *tcpSocket) name() address {
-	if !s.local.IsValid() {
-		return address{ip: netip.AddrPortFrom(s.unspecified(), 0)}
-	}
-	return address{ip: s.local}
-}
-
 func (s *tcpSocket) peer() (address, syscall.Errno) {
 	if s.conn == nil {
 		return address{}, syscall.ENOTCONN
@@ -267,6 +258,7 @@ func (s *tcpSocket) takeError() syscall.Errno {
 	return tcpErrno(s.conn.Err())
 }
 
+// read and write call the socket directly, so that their message needs no allocation.
 func (s *tcpSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {
 	return s.receive(&message{data: p, blocks: d.blocks()})
 }

@@ -51,14 +51,6 @@ func (s *udpSocket) queues() []int {
 
 func (s *udpSocket) bind(a address) syscall.Errno { return s.kernel.bindEndpoint(&s.endpoint, a.ip) }
 
-// autobind gives the socket a port if it has none.
-func (s *udpSocket) autobind() syscall.Errno {
-	if s.local.IsValid() {
-		return 0
-	}
-	return s.bind(address{ip: netip.AddrPortFrom(s.unspecified(), 0)})
-}
-
 func (s *udpSocket) connect(a address, _ bool) syscall.Errno {
 	if !a.ip.IsValid() { // AF_UNSPEC ends the association
 		s.remote = netip.AddrPort{}
@@ -72,18 +64,11 @@ func (s *udpSocket) connect(a address, _ bool) syscall.Errno {
 	if isBroadcast(to.Addr()) && !s.on(soBroadcast) {
 		return syscall.EACCES
 	}
-	if errno := s.autobind(); errno != 0 {
+	if errno := s.autobind(s.kernel); errno != 0 {
 		return errno
 	}
 	s.local, s.remote = netip.AddrPortFrom(from, s.local.Port()), to
 	return 0
-}
-
-func (s *udpSocket) name() address {
-	if !s.local.IsValid() {
-		return address{ip: netip.AddrPortFrom(s.unspecified(), 0)}
-	}
-	return address{ip: s.local}
 }
 
 func (s *udpSocket) peer() (address, syscall.Errno) {
@@ -91,14 +76,6 @@ func (s *udpSocket) peer() (address, syscall.Errno) {
 		return address{}, syscall.ENOTCONN
 	}
 	return address{ip: s.remote}, 0
-}
-
-func (s *udpSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.receive(&message{data: p, blocks: d.blocks()})
-}
-
-func (s *udpSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.send(&message{data: p, blocks: d.blocks()})
 }
 
 func (s *udpSocket) send(m *message) (int, syscall.Errno) {
@@ -161,7 +138,7 @@ func (s *udpSocket) prepare(m *message) (d *Datagram, segment int, errno syscall
 	}
 	how, errno := s.sending(to.Addr(), m.controls)
 	if errno == 0 {
-		errno = s.autobind()
+		errno = s.autobind(s.kernel)
 	}
 	size := len(m.data)
 	if how.segment > 0 {

@@ -7,17 +7,6 @@ import (
 	"syscall"
 )
 
-func (s *unixSocket) read(d *descriptor, p []byte) (int, syscall.Errno) {
-	m := message{data: p, blocks: d.blocks()}
-	n, errno := s.receive(&m)
-	s.kernel.releaseAll(m.rights)
-	return n, errno
-}
-
-func (s *unixSocket) write(d *descriptor, p []byte) (int, syscall.Errno) {
-	return s.send(&message{data: p, blocks: d.blocks()})
-}
-
 func (s *unixSocket) send(m *message) (int, syscall.Errno) {
 	if m.has(syscall.MSG_OOB) {
 		return 0, syscall.EOPNOTSUPP
