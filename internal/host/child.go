@@ -127,20 +127,19 @@ func (p *linuxProgram) endExec(reason error) {
 // blocked says where the program of a client waits, or the goroutines of a server that wait for a mutex or are in a
 // busy loop. In a run that makes no progress, those are likely the cause.
 func (p *inChild) blocked() string {
-	const most = 3
+	const most, mostFrames = 3, 4
 	if p.binary.Native != nil {
 		return p.blockedNative()
 	}
 	var places []string
 	for _, g := range p.life.Goroutines() {
-		calls := func(name string) bool {
-			return slices.ContainsFunc(g.Stack, func(f runtime.Frame) bool { return f.Function == name })
-		}
-		telling := calls("main.main") && p.Process != nil || strings.Contains(g.Reason, "Mutex")
-		if calls("runtime.sbSpin") {
+		telling := hasFunction(g.Stack, "main.main") && p.Process != nil || strings.Contains(g.Reason, "Mutex")
+		if hasFunction(g.Stack, "runtime.sbSpin") {
 			g.Reason, telling = "a busy loop", true
 		}
-		place := g.Reason + ":\n" + callstack.Format(ownFrames(g.Stack))
+		library := callstack.Library(g.Stack)
+		own := slices.DeleteFunc(g.Stack, func(f runtime.Frame) bool { return callstack.InLibrary(f.File, library) })
+		place := g.Reason + ":\n" + callstack.Format(own[:min(len(own), mostFrames)])
 		if telling && !slices.Contains(places, place) {
 			places = append(places, place)
 		}
@@ -158,14 +157,6 @@ func (p *inChild) blockedNative() string {
 		return "a futex, a sleep or a wait for a signal"
 	}
 	return "the system call " + strings.Join(calls, " and ")
-}
-
-// ownFrames returns the innermost frames of a stack that are not in the standard library.
-func ownFrames(stack []runtime.Frame) []runtime.Frame {
-	const most = 4
-	library := callstack.Library(stack)
-	stack = slices.DeleteFunc(stack, func(f runtime.Frame) bool { return callstack.InLibrary(f.File, library) })
-	return stack[:min(len(stack), most)]
 }
 
 // call implements program. It starts the main function of the binary.

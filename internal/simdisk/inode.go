@@ -146,12 +146,6 @@ func (n *Inode) WriteAt(p []byte, offset int64) (int, error) {
 	return written, err
 }
 
-// Append writes p at the end of the file and returns its new size.
-func (n *Inode) Append(p []byte) (size int64, err error) {
-	_, _, err = n.disk.write(n, n.subject(), p, -1)
-	return int64(n.size), err
-}
-
 // Truncate changes the size of the file. What it adds takes no space until it is written.
 func (n *Inode) Truncate(size int64) error { return n.disk.truncate(n, n.subject(), size) }
 

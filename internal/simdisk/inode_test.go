@@ -154,7 +154,7 @@ func TestRemovedFilesCanBeUsed(t *testing.T) {
 	d := newDisk(choice.Zero{}, storage.Conditions{})
 	n := newFile(d)
 	check(t, d.Root().Remove("file"))
-	_, err := n.Append([]byte("still here"))
+	_, _, err := n.Write([]byte("still here"), -1)
 	check(t, err)
 	check(t, n.Sync())
 	if got := bytesOf(t, n); string(got) != "still here" || n.Links() != 0 {
@@ -236,10 +236,10 @@ func TestASyncIncludesOnlyWhatWasBefore(t *testing.T) {
 	n := newFile(d)
 	d.SetConditions(storage.Conditions{Lose: choice.Always})
 	for _, text := range []string{"a", "b", "c"} {
-		_, err := n.Append([]byte(text))
+		_, _, err := n.Write([]byte(text), -1)
 		check(t, err)
 		host.meanwhile = func() {
-			_, err := n.Append([]byte(text + "2"))
+			_, _, err := n.Write([]byte(text+"2"), -1)
 			check(t, err)
 			check(t, d.Root().Link(text, d.NewInode(simdisk.Attributes{})))
 		}

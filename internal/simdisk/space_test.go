@@ -81,7 +81,7 @@ func TestAnOpenFileKeepsItsSpace(t *testing.T) {
 	n := d.NewInode(simdisk.Attributes{})
 	check(t, d.Root().Link("file", n))
 	n.Open()
-	_, err := n.Append([]byte("x"))
+	_, _, err := n.Write([]byte("x"), -1)
 	check(t, errors.Join(err, d.Remove("file")))
 	open := d.Used()
 	n.Close()

@@ -20,7 +20,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing/fstest"
 
 	"seedbed.example/internal/engine"
@@ -52,7 +51,7 @@ func add(w *sim.World, name string, c sim.Command) sim.NodeID {
 // command has the settings in a file, and not in arguments, since a failover rewrites them for the next start.
 func command(w *sim.World, settings []string) sim.Command {
 	const directory = "var/lib/redis"
-	executable, err := installed()
+	executable, err := find()
 	if err != nil {
 		host.Of((*engine.World)(w)).Prepare(func() error { return err }) // which ends the run with it
 	}
@@ -75,21 +74,6 @@ func command(w *sim.World, settings []string) sim.Command {
 const preferIPv4 = "precedence ::ffff:0:0/96 100\n"
 
 const variable = "SEEDBED_REDIS"
-
-// executables has a result of find for each value of the variable, since tests of one process may set different ones.
-var executables sync.Map
-
-func installed() (string, error) {
-	chosen := os.Getenv(variable)
-	if known, ok := executables.Load(chosen); ok {
-		return known.(string), nil
-	}
-	executable, err := find()
-	if err == nil {
-		executables.Store(chosen, executable)
-	}
-	return executable, err
-}
 
 // find returns the executable as a command names it. Reports show that, so it is no path unless it must be.
 func find() (string, error) {

@@ -37,7 +37,7 @@ func TestWhichServerIsUsed(t *testing.T) {
 func TestEachTestChoosesItsServer(t *testing.T) {
 	for _, want := range []string{"go", os.Args[0]} { // any executables
 		t.Setenv(variable, want)
-		got, err := installed()
+		got, err := find()
 		if got != want || err != nil {
 			t.Errorf("got %q and %v, want %q", got, err, want)
 		}

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 )
 
@@ -153,15 +154,7 @@ func abridge(text string, most int) string {
 
 // printable escapes what would end a line or control a terminal.
 func printable(text string) string {
-	var b strings.Builder
-	for _, r := range text {
-		if unicode.IsGraphic(r) {
-			b.WriteRune(r)
-		} else {
-			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
-		}
-	}
-	return b.String()
+	return prose.Escape(text, func(r rune) bool { return !unicode.IsGraphic(r) })
 }
 
 // Plain returns a value in the text format for a message: short, on one line, and without quotes.
