@@ -42,7 +42,7 @@ func TestTraceHasCalls(t *testing.T) {
 	want := []string{
 		unary + ` {3:{2:"{}"}}`, `OK {1:""}, to ` + unary,
 		unary + ` {3:{2:"{"}}`, "Unknown: unexpected end of JSON input, to " + unary,
-		stream + ` {3:{2:"{}"}} [2 messages]`, `no status yet {1:""} [2 messages], to ` + stream,
+		stream + ` {3:{2:"{}"}} [22 bytes]`, `no status yet {1:""} [14 bytes], to ` + stream,
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%q\nwant\n%q", got, want)

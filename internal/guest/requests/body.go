@@ -22,14 +22,14 @@ const (
 // A body keeps the beginning of what follows a head.
 type body struct {
 	protobuf bool
-	hidden   bool          // it may have secrets that can't be told from the rest
-	encoding string        // the compression, or ""
-	messages *grpcMessages // nil unless it is one of gRPC
+	hidden   bool   // it may have secrets that can't be told from the rest
+	encoding string // the compression, or ""
+	grpc     bool   // it consists of messages
 
 	size uint64
 	kept []byte
 
-	// The text for kept, and whether that has all of the body or of its first message. It is made when it is needed.
+	// The text for kept, and whether that has all of the body. It is made when it is needed.
 	preview      string
 	whole, fresh bool
 }
@@ -39,7 +39,7 @@ func newBody(head fields, target string) *body {
 	kind := strings.ToLower(head.get("content-type"))
 	b := &body{encoding: strings.ToLower(head.get("content-encoding")), protobuf: strings.Contains(kind, "protobuf")}
 	if isGRPC(head) {
-		b.messages, b.encoding = new(grpcMessages), head.get("grpc-encoding")
+		b.grpc, b.encoding = true, head.get("grpc-encoding")
 		b.protobuf = !strings.HasSuffix(kind, "+json")
 	}
 	if b.encoding == "identity" {
@@ -52,9 +52,6 @@ func newBody(head fields, target string) *body {
 
 func (b *body) add(data []byte) {
 	b.size += uint64(len(data))
-	if b.messages != nil {
-		b.messages.add(data)
-	}
 	room := maxWhole - len(b.kept)
 	if room > 0 && len(data) > 0 {
 		b.kept = append(b.kept, data[:min(room, len(data))]...)
@@ -76,19 +73,14 @@ func (b *body) String() string {
 
 // withSize adds the size of the body to a text that does not have all of it.
 func (b *body) withSize(text string, whole bool) string {
-	var facts []string
-	if b.messages != nil && b.messages.count > 1 {
-		facts = append(facts, prose.LargeCount(b.messages.count, "message"))
-	} else if !whole {
-		facts = append(facts, prose.LargeCount(b.size, "byte"))
-	}
-	if len(facts) == 0 {
+	if whole {
 		return text
 	}
+	size := prose.LargeCount(b.size, "byte")
 	if b.encoding != "" {
-		facts = append(facts, beginning(b.encoding, maxValue))
+		size += ", " + beginning(b.encoding, maxValue)
 	}
-	return strings.TrimPrefix(text+" ["+strings.Join(facts, ", ")+"]", " ")
+	return strings.TrimPrefix(text+" ["+size+"]", " ")
 }
 
 // show returns the text for the first bytes, up to a length, and whether it leaves nothing out.
@@ -100,12 +92,15 @@ func (b *body) show(first, longest int) (text string, whole bool) {
 		return "", false
 	}
 	data, compressed, whole := b.kept[:min(len(b.kept), first)], b.encoding != "", b.size <= uint64(first)
-	if b.messages != nil {
+	more := false
+	if b.grpc {
 		data, compressed, whole = firstMessage(data)
+		more = b.size > uint64(grpcPrefix+len(data))
 	}
 	if compressed {
 		data, whole = inflate(data, b.encoding, first)
 	}
+	whole = whole && !more
 	if len(data) == 0 && !whole {
 		return "", false
 	}

@@ -63,30 +63,8 @@ func codeName(code string) string {
 	return names[n]
 }
 
-// grpcMessages counts the messages in a body. Each has a prefix: a byte that says whether it is compressed, and its length.
-type grpcMessages struct {
-	count  int
-	prefix []byte // as much of the next one as has come
-	left   uint64 // of the current message
-}
-
+// grpcPrefix is the size of what precedes each message in a body: a byte that says whether it is compressed, and its length.
 const grpcPrefix = 5
-
-func (g *grpcMessages) add(data []byte) {
-	in := input{data: data}
-	for len(in.data) > 0 {
-		if g.left > 0 {
-			g.left -= uint64(len(in.takeUpTo(g.left)))
-			continue
-		}
-		g.prefix = append(g.prefix, in.takeUpTo(uint64(grpcPrefix-len(g.prefix)))...)
-		if len(g.prefix) == grpcPrefix {
-			g.count++
-			g.left = uint64(binary.BigEndian.Uint32(g.prefix[1:]))
-			g.prefix = g.prefix[:0]
-		}
-	}
-}
 
 // firstMessage returns what the beginning of a body has of its first message, and whether that is all of it.
 func firstMessage(data []byte) (message []byte, compressed, whole bool) {

@@ -143,7 +143,7 @@ var http2Dialogues = []dialogue{
 	}, []string{"/kv.KV/Put {}", `Unavailable: no leader\n, to /kv.KV/Put`}},
 	{"a stream of messages", []act{
 		client(preface, call(1, "/kv.KV/Watch", "")), server(grpcHead, h2(dataFrame, 0, 1, strings.Repeat(grpcMessage(0, "\x08\x01"), 3))),
-	}, []string{"/kv.KV/Watch {}", "no status yet {1:1} [3 messages, gzip], to /kv.KV/Watch | arrived, without its end"}},
+	}, []string{"/kv.KV/Watch {}", "no status yet {1:1} [21 bytes, gzip], to /kv.KV/Watch | arrived, without its end"}},
 	{"a password in protobuf", []act{client(preface, call(1, "/etcdserverpb.Auth/Authenticate", "\x12\x06SECRET"))},
 		[]string{"/etcdserverpb.Auth/Authenticate [13 bytes] | arrived, never answered"}},
 }
