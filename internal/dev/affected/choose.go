@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path"
 	"slices"
 	"strings"
@@ -11,12 +12,12 @@ import (
 type choice struct{ step, reason string }
 
 // choose returns the steps that some changed files can affect, in their order.
-func choose(t *tree, steps []step, changed []string) (chosen []choice) {
-	reasonForAll := whyAll(t, steps, changed)
+func choose(steps []step, changed []string) (chosen []choice) {
+	reasonForAll := whyAll(steps, changed)
 	for _, s := range steps {
 		reason := reasonForAll
 		if reason == "" {
-			reason = s.whyAffected(t, changed)
+			reason = s.whyAffected(changed)
 		}
 		if reason != "" {
 			chosen = append(chosen, choice{s.name, reason})
@@ -26,13 +27,13 @@ func choose(t *tree, steps []step, changed []string) (chosen []choice) {
 }
 
 // whyAll returns the reason to run all steps, or "".
-func whyAll(t *tree, steps []step, changed []string) string {
+func whyAll(steps []step, changed []string) string {
 	for _, file := range changed {
 		if matches(file, usedByAll) {
 			return fmt.Sprintf("all steps use %q", file)
 		}
-		named := slices.ContainsFunc(steps, func(s step) bool { return matches(file, s.files) || matches(file, s.tests) })
-		if !named && t.owner(file) == "" && !matches(file, checkedByGate) {
+		named := slices.ContainsFunc(steps, func(s step) bool { return matches(file, s.files) })
+		if !named && !matches(file, checkedByGate) {
 			return fmt.Sprintf("internal/dev/affected does not know %q", file)
 		}
 	}
@@ -40,39 +41,18 @@ func whyAll(t *tree, steps []step, changed []string) string {
 }
 
 // whyAffected returns how the first of the files that can affect the step does so, or "".
-func (s step) whyAffected(t *tree, changed []string) string {
-	tested := s.testedPackages(t)
-	roots := slices.Concat(s.builds, tested)
-	for _, dir := range tested {
-		roots = append(roots, t.packages[dir].testImports...)
-	}
-	built := t.withImports(roots)
+func (s step) whyAffected(changed []string) string {
 	for _, file := range changed {
-		if matches(file, s.files) || s.text != nil && s.text.Match(t.testOfRootModule(file)) {
+		isTest := strings.HasSuffix(file, "_test.go") || strings.Contains(file, "/testdata/")
+		text, _ := os.ReadFile(file) // a deleted file has none
+		switch {
+		case matches(file, s.files), isTest && s.text != nil && s.text.Match(text):
 			return fmt.Sprintf("it checks %q", file)
-		}
-		// The second condition is for files outside of packages, such as the go.mod of some modules.
-		if slices.Contains(tested, t.owner(file)) || matches(file, s.tests) {
-			return fmt.Sprintf("it tests %q", file)
-		}
-		for _, dir := range t.compiledInto(file) {
-			if built[dir] {
-				return fmt.Sprintf("it builds package %s, which has %q", dir, file)
-			}
+		case s.builds && !isTest && matches(file, code):
+			return fmt.Sprintf("it may build %q", file)
 		}
 	}
 	return ""
-}
-
-func (s step) testedPackages(t *tree) (tested []string) {
-	for _, top := range s.tests {
-		for _, dir := range t.packagesIn(top) {
-			if strings.Contains(t.packages[dir].testSource, s.having) {
-				tested = append(tested, dir)
-			}
-		}
-	}
-	return tested
 }
 
 // matches reports whether one of the patterns of [path.Match] fits a file, or a directory around it.

@@ -38,15 +38,11 @@ func printSteps(revision string) error {
 	if err != nil {
 		return err
 	}
-	tracked, err := gitFiles("ls-files", "-z")
+	steps, err := allSteps()
 	if err != nil {
 		return err
 	}
-	tree, err := readTree(os.DirFS("."), append(tracked, untracked...))
-	if err != nil {
-		return err
-	}
-	for _, c := range choose(tree, stepsOf(tree), append(changed, untracked...)) {
+	for _, c := range choose(steps, append(changed, untracked...)) {
 		fmt.Printf("%-38s %s\n", c.step, c.reason)
 	}
 	return nil

@@ -1,23 +1,28 @@
 package main
 
 import (
+	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // A step is one of .ci/slow, with what it depends on.
 //
-// A step that takes minutes names the packages that it tests or builds, and runs after any change of what they import.
-// The longest steps repeat the checks of .ci/run with more seeds, or on other platforms and software. By their imports
-// nearly every change would select them, so they name only the files that they are about, and otherwise run at night.
+// A step that takes minutes runs after any change of the code that it may build. The longest steps repeat the checks of
+// .ci/run with more seeds, or on other platforms and software. They name only the files that they are about, and otherwise
+// run at night.
 type step struct {
 	name   string
-	tests  []string // directories, with all packages below them; "." is the root module
-	having string   // if it is set, only the packages with this text in their tests are tested
-	builds []string // packages that it builds with the go command
-	files  []string // patterns of files and directories
+	files  []string       // patterns of files and directories
+	builds bool           // any change of the code selects it, unless that is a test
+	text   *regexp.Regexp // selects it if it is found in a changed test or script
+}
 
-	text *regexp.Regexp // selects it if it is found in a changed test or script of the root module
+// code has the packages of the root module, without the examples.
+var code = []string{
+	"*.go", "checkers", "cli", "clock", "cmd", "internal", "invariant", "models", "network", "porcupinecheck", "protocols",
+	"scenarios", "sim", "simtest", "storage",
 }
 
 // usedByAll are the files that select all steps, like those that no rule knows.
@@ -30,7 +35,6 @@ var checkedByGate = []string{
 }
 
 const (
-	command = "cmd/seedbed"
 	tool    = "cmd/simtest"
 	repros  = "internal/search/explore/testdata"
 	frozen  = "testdata/release*"
@@ -41,19 +45,20 @@ const (
 // usesTheTagSlow matches tests and scripts that do more with that tag.
 var usesTheTagSlow = regexp.MustCompile(`(?m)\bslow\.[A-Z]|\[!?slow\]|^//go:build (.*&& )?slow\b`)
 
-// stepsOf returns the steps, the longest first. It leaves out "tools", which only installs programs.
-func stepsOf(t *tree) []step {
+// allSteps returns the steps, the longest first. It leaves out "tools", which only installs programs.
+func allSteps() ([]step, error) {
+	withExamples := append(slices.Clip(code), "examples")
 	steps := []step{
 		{name: "outside", files: []string{
 			"internal/dev/outside", "docs/guides", "docs/course", "examples", tool,
 			"internal/guest/gobuild", "internal/guest/machine/restart*", "internal/guest/child/build*",
 		}},
 		{name: "sweeps", text: usesTheTagSlow, files: []string{
-			"internal/dev/slow", "internal/dev/sweeps", "examples/flaws", "protocols", "checkers", "models",
+			"internal/dev/slow", "examples/flaws", "protocols", "checkers", "models",
 			"scenarios/builtin", "internal/bundled", "internal/faults", "internal/pipeline/*shrinker", "fleet/programs_test.go",
 		}},
 		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
-		{name: "race", tests: []string{".", "fleet"}, builds: []string{tool}},
+		{name: "race", files: append(slices.Clip(withExamples), "fleet")},
 		{name: "mutations", files: []string{"internal/dev/mutations"}},
 		{name: "course", files: []string{"internal/teach/course"}},
 		{name: "race-long", files: []string{
@@ -66,20 +71,21 @@ func stepsOf(t *tree) []step {
 			"internal/guest/pgserver/shim",
 		}},
 		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},
-		{name: "postgres", tests: []string{"integrations/postgres", "examples/postgres"}, builds: []string{tool}},
-		{name: "toolchains", files: []string{".ci/toolchains", "cli/testdata/building"}, builds: []string{command}, tests: []string{
-			"internal/guest", "internal/search/schedules", "internal/search/vet", "sim/machinetest", "sim/nativetest",
-			"simtest", "internal/dev/gotests",
+		{name: "postgres", builds: true, files: []string{"integrations/postgres", "examples/postgres"}},
+		{name: "toolchains", builds: true, files: []string{
+			".ci/toolchains", "cli/testdata/building", "internal/guest", "internal/search/schedules", "internal/search/vet",
+			"sim/machinetest", "sim/nativetest", "simtest", "internal/dev/gotests",
 		}},
 		{name: "compatibility", files: []string{
 			".ci/compatibility", frozen, "internal/dev/compatibility", "internal/dev/signatures",
 			"internal/pipeline/store", "internal/pipeline/replayer", "internal/search/schedules", "internal/teach/course",
 			"internal/teach/maelstrom",
 		}},
-		{name: "determinism", builds: []string{command}, files: []string{".ci/determinism", ".ci/scenarios", repros}},
+		{name: "determinism", builds: true, files: []string{".ci/determinism", ".ci/scenarios", repros}},
 		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
-		{name: "platforms", tests: []string{"internal/report/explain", "sim/machinetest", overlay}, builds: []string{command},
-			files: []string{"internal/search/schedules/testdata"}},
+		{name: "platforms", builds: true, files: []string{
+			"internal/report/explain", "sim/machinetest", overlay, "internal/search/schedules/testdata",
+		}},
 		{name: "windows", files: []string{
 			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
@@ -87,31 +93,33 @@ func stepsOf(t *tree) []step {
 		{name: "containers", files: []string{
 			".ci/containers", "README.md", "internal/guest/container", "internal/guest/releases", tool, "examples/logstore",
 		}},
-		{name: "manual", tests: []string{"internal/dev/outside", "examples"}, builds: []string{command, tool},
-			files: []string{"README.md", "docs", frozen, "internal/teach/maelstrom"}},
-		{name: "browser", tests: []string{"internal/dev/browser"}, builds: []string{command},
-			files: []string{repros, frozen, "docs/course", "examples/flaws/testdata"}},
-		{name: "hunts", builds: []string{command}, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/bundled/testdata"}},
-		{name: "fuzz", tests: []string{"."}, having: "func Fuzz", files: []string{".ci/fuzz"}},
-		{name: "redis", tests: []string{"examples/redis", "integrations/native"}, builds: []string{tool}},
-		{name: "fleet", tests: []string{"fleet"}, builds: []string{command}, files: []string{frozen, "sim/machinetest/testdata"}},
+		{name: "manual", builds: true, files: []string{
+			"internal/dev/outside", "examples", "README.md", "docs", frozen, "internal/teach/maelstrom",
+		}},
+		{name: "browser", builds: true, files: []string{"internal/dev/browser", repros, frozen, "docs/course", "examples/flaws"}},
+		{name: "hunts", builds: true, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/bundled/testdata"}},
+		{name: "fuzz", files: append(slices.Clip(withExamples), ".ci/fuzz")},
+		{name: "redis", builds: true, files: []string{"examples/redis", "integrations/native"}},
+		{name: "fleet", builds: true, files: []string{"fleet", frozen, "sim/machinetest/testdata"}},
 		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "internal/tcp"}},
 		{name: "namespaces", files: []string{"fleet"}},
-		{name: "benchmarks", tests: []string{"."}, having: "func Benchmark", files: []string{"internal/dev/floors"}},
-		{name: "modules", tests: t.modules, builds: []string{"internal/dev/typecheck"}, files: []string{".ci/modules"}},
-		{name: "known", tests: []string{"integrations"}, builds: []string{tool}},
+		{name: "benchmarks", files: withExamples},
+		{name: "modules", builds: true, files: []string{".ci/modules", "examples", "integrations", "fleet", "internal/dev"}},
+		{name: "known", builds: true, files: []string{"integrations"}},
 		{name: "ext4", files: []string{kernel, "storage", "internal/simdisk"}},
 		{name: "findings", files: []string{"integrations/stores"}},
-		{name: "readers", tests: []string{"internal/dev/readers"}, builds: []string{command}},
+		{name: "readers", builds: true, files: []string{"internal/dev/readers"}},
 		// It takes a second, and looks for the benchmarks, files and pages that its tables name.
-		{name: "figures", tests: append([]string{"."}, t.modules...), files: []string{"docs/measurements", "integrations"}},
+		{name: "figures", files: append(slices.Clip(withExamples), "docs/measurements", "integrations", "fleet")},
 		{name: "adapters", files: []string{"integrations/etcdraft"}},
 	}
-	for _, dir := range t.modules {
+	goMods, err := gitFiles("ls-files", "-z", "--cached", "--others", "--exclude-standard", "*/go.mod", ":!*testdata/*")
+	for _, goMod := range goMods {
+		dir := path.Dir(goMod)
 		released := strings.HasPrefix(dir, "integrations/") && dir != "integrations/postgres"
 		if released || dir == "examples/etcd" || dir == "examples/standins" || dir == "examples/shardkv" {
 			steps = append(steps, step{name: "module:" + dir, files: []string{dir}})
 		}
 	}
-	return steps
+	return steps, err
 }

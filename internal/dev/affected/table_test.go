@@ -3,7 +3,6 @@
 package main
 
 import (
-	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -11,28 +10,28 @@ import (
 )
 
 // readRepository needs git, which is why these tests have the tag "long".
-func readRepository(t *testing.T) (*tree, []string) {
+func readRepository(t *testing.T) ([]step, []string) {
 	t.Chdir("../../..")
 	files, err := gitFiles("ls-files", "-z", "--cached", "--others", "--exclude-standard")
 	if err != nil {
 		t.Fatal(err)
 	}
-	tree, err := readTree(os.DirFS("."), files)
+	steps, err := allSteps()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return tree, files
+	return steps, files
 }
 
 func TestTableHasTheStepsOfTheScript(t *testing.T) {
-	tree, _ := readRepository(t)
+	steps, _ := readRepository(t)
 	output, err := exec.CommandContext(t.Context(), "bash", ".ci/slow", "--list").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := slices.Sorted(strings.FieldsSeq(string(output)))
 	got := []string{"tools"}
-	for _, s := range stepsOf(tree) {
+	for _, s := range steps {
 		got = append(got, s.name)
 	}
 	slices.Sort(got)
@@ -43,29 +42,29 @@ func TestTableHasTheStepsOfTheScript(t *testing.T) {
 
 // A pattern that a move has left behind would silently select nothing.
 func TestEachPatternFitsAFile(t *testing.T) {
-	tree, files := readRepository(t)
+	steps, files := readRepository(t)
 	patterns := slices.Concat(usedByAll, checkedByGate)
-	for _, s := range stepsOf(tree) {
-		patterns = slices.Concat(patterns, s.tests, s.builds, s.files)
+	for _, s := range steps {
+		patterns = slices.Concat(patterns, s.files)
 	}
 	for _, pattern := range patterns {
 		fits := func(file string) bool { return matches(file, []string{pattern}) }
-		if pattern != "." && !slices.ContainsFunc(files, fits) {
+		if !slices.ContainsFunc(files, fits) {
 			t.Errorf("no file fits %q", pattern)
 		}
 	}
 }
 
 func TestEachFileIsKnown(t *testing.T) {
-	tree, files := readRepository(t)
+	steps, files := readRepository(t)
 	files = slices.DeleteFunc(files, func(file string) bool { return matches(file, usedByAll) })
-	if reason := whyAll(tree, stepsOf(tree), files); reason != "" {
+	if reason := whyAll(steps, files); reason != "" {
 		t.Errorf("%s: add it to table.go", reason)
 	}
 }
 
 func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
-	tree, _ := readRepository(t)
+	steps, _ := readRepository(t)
 	for file, want := range map[string]string{
 		"internal/guest/pgwire/new.go":    "postgres",
 		"internal/pipeline/store/new.go":  "fleet",
@@ -78,9 +77,9 @@ func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 		"docs/guides/protocol.md":         "manual",
 		"README.md":                       "containers",
 	} {
-		chosen := choose(tree, stepsOf(tree), []string{file})
+		chosen := choose(steps, []string{file})
 		selected := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == want })
-		if !selected || len(chosen) == len(stepsOf(tree)) {
+		if !selected || len(chosen) == len(steps) {
 			t.Errorf("%s: got %q, want %s and not all steps", file, chosen, want)
 		}
 	}
