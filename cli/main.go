@@ -6,7 +6,6 @@ import (
 	"os/signal"
 	"syscall"
 
-	"seedbed.example/internal/command/invocation"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
 )
@@ -14,7 +13,6 @@ import (
 // Main runs the seedbed command for the given scenarios with the arguments of the
 // program, and exits.
 func Main(known ...*scenarios.Scenario) {
-	invocation.Inherit()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	go func() {
 		<-ctx.Done()

@@ -3,13 +3,12 @@
 //
 //	go run ./examples/raft
 //
-// It exits with 0 if all of that has happened, and writes only to a temporary directory. With arguments it is the
-// command seedbed for Raft, which it first builds from the directory command. These commands make its steps:
+// It exits with 0 if all of that has happened, and writes only to a temporary directory. These commands make its steps:
 //
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --seeds 200
-//	go run ./examples/raft hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead
-//	go run ./examples/raft replay FILE --explain --html failure.html
-//	go run ./examples/raft run raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead --seed SEED
+//	go run ./cmd/seedbed hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --seeds 200
+//	go run ./cmd/seedbed hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead
+//	go run ./cmd/seedbed replay FILE --explain --html failure.html
+//	go run ./cmd/seedbed run raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead --seed SEED
 //
 // It is the first thing that a newcomer compiles, so it imports the stages of a hunt, and not the whole command. Those
 // are internal packages. To start a program of your own, copy the directory command, or examples/mystore.
@@ -30,9 +29,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/bundled/raftscenario"
-	"seedbed.example/internal/command/invocation"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/command/terminal"
 	"seedbed.example/internal/pipeline/executor"
@@ -43,7 +40,7 @@ import (
 	"seedbed.example/internal/search/explore"
 )
 
-// mistake breaks a rule of Raft. "go run ./examples/raft list raft" prints the others.
+// mistake breaks a rule of Raft. "seedbed list raft" prints the others.
 const mistake, rule = "raft.staleLeaderRead", "a leader must ask a quorum before it answers a read"
 
 // seeds is the number of runs in a search.
@@ -61,9 +58,7 @@ func main() {
 	case os.Getenv(seedVariable) != "":
 		err = runSeed(ctx, os.Getenv(seedVariable))
 	case len(os.Args) > 1:
-		err = invocation.HandOver(ctx, module.Path+"/examples/raft/command")
-		fmt.Fprintln(os.Stderr, "seedbed:", err)
-		os.Exit(2) // as after any error of the command, for which 1 means a violation
+		err = errors.New("this example takes no arguments: give them to go run ./cmd/seedbed")
 	default:
 		err = tour(ctx, os.Stdout)
 	}

@@ -1,6 +1,6 @@
-// This program is the command seedbed for Raft alone. The example raft builds and runs it when it gets arguments.
+// This program is the command seedbed for Raft alone.
 //
-//	go run ./examples/raft hunt raft --mistake raft.staleLeaderRead
+//	go run ./examples/raft/command hunt raft --mistake raft.staleLeaderRead
 package main
 
 import (
