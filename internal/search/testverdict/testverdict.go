@@ -33,9 +33,6 @@ const (
 // file is read early, since the process has another environment while a machine runs.
 var file = os.Getenv(variable)
 
-// Wanted reports whether a command has started the test.
-func Wanted() bool { return file != "" }
-
 // Send passes a verdict to the command, if there is one. Why may be "".
 func Send(subject string, verdict checkers.Verdict, why reason.Kind) error {
 	if file == "" {
