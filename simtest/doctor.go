@@ -3,14 +3,10 @@ package simtest
 import (
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 	"testing/synctest"
 
-	"github.com/google/go-cmp/cmp"
-
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/internal/search/testverdict"
@@ -21,48 +17,19 @@ import (
 // package variable.
 func SameRun(t testing.TB, world World, seed uint64) {
 	t.Helper()
-	newProperty(t, world).sameRun(t, seed)
-}
-
-// sameRun runs a seed twice, compares, and returns the first run.
-func (p *property) sameRun(t testing.TB, seed uint64) *runner.Result {
-	t.Helper()
-	var runs [2]*runner.Result
-	for i := range runs {
-		var err error
-		config := runner.Config{Seed: seed, Record: true, Mixed: true}
-		if runs[i], err = p.scenario.Run(t.Context(), config); err != nil {
-			t.Fatal(withKnownNames(err))
-		}
+	examination := doctor.Examination{
+		Scenario: newProperty(t, world).scenario, Config: runner.Config{Mixed: true}, From: seed, Seeds: 1,
 	}
-	first, second := lines(runs[0]), lines(runs[1])
-	if at := firstDifference(first, second); at >= 0 {
-		t.Errorf("two runs of seed %d differ from event %d on (-first +second):\n%s", seed, at+1, redact.Text(cmp.Diff(around(first, at), around(second, at))))
-	} else if runs[0].Hash != runs[1].Hash {
-		t.Errorf("two runs of seed %d have the same trace, but different hashes: %v and %v", seed, runs[0].Hash, runs[1].Hash)
+	if test, ok := t.(*testing.T); ok && !inBubble() {
+		examination.StopClock = func(f func()) { synctest.Test(test, func(*testing.T) { f() }) }
 	}
-	return runs[0]
-}
-
-func lines(r *runner.Result) []string {
-	return strings.Split(strings.TrimSuffix(r.World.Trace().String(), "\n"), "\n")
-}
-
-// firstDifference returns the index of the first line that differs, -1 if none does.
-func firstDifference(a, b []string) int {
-	for i := range max(len(a), len(b)) {
-		if i >= len(a) || i >= len(b) || a[i] != b[i] {
-			return i
-		}
+	report, err := examination.Run(t.Context())
+	if err != nil {
+		t.Fatal(withKnownNames(err))
 	}
-	return -1
-}
-
-// around returns the lines around one, as a text.
-func around(lines []string, at int) string {
-	const before, after = 3, 4
-	from := min(max(0, at-before), len(lines))
-	return strings.Join(lines[from:min(at+after, len(lines))], "\n")
+	if report.Finding != nil {
+		t.Error(readable(fmt.Sprint(report.Finding)))
+	}
 }
 
 // doctor checks that each seed gives the same run every time, and reports the cause if
