@@ -176,6 +176,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 				fmt.Fprintf(a.out, "Property: %s\n", q.Summary)
 			}
 			a.printer().Violations(j.Violations)
+			if j.Verdict == checkers.Violated && len(settings.Initial) == 0 && settings.Total == nil {
+				fmt.Fprintln(a.out, "\nThe check assumes that all is empty at the beginning. If it was not, see --initial.")
+			}
 			a.printer().Block(figures(j))
 			files := outputs.lines()
 			if porcupine != "" {

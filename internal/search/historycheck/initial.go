@@ -42,20 +42,14 @@ var setters = map[string]history.Function{
 	"set": history.Insert, "set-full": history.Insert, "comments": history.Insert,
 }
 
-// setter returns the operation that gives the objects of the question initial values, if there is one.
-func (q *Question) setter() (f history.Function, ok bool) {
-	f, ok = setters[q.Name]
-	if !ok {
-		f, ok = setters[q.Checker()]
-	}
-	return f, ok
-}
-
 func parseInitial(flags []string, q *Question, r *historyfile.Recording) (v initialValues, err error) {
 	if len(flags) == 0 {
 		return v, nil
 	}
-	f, ok := q.setter()
+	f, ok := setters[q.Name]
+	if !ok {
+		f, ok = setters[q.Checker()]
+	}
 	if !ok {
 		return v, fmt.Errorf("--initial: the model %s has no initial values", q.Name)
 	}

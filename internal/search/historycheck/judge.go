@@ -41,8 +41,7 @@ func (j Judgement) Reason() string {
 // judges both, and returns an error if they disagree. All checks together have the budget, unless that is 0.
 // A verdict that depends on what the reader has left out becomes unknown.
 func Recording(ctx context.Context, r *historyfile.Recording, q *Question, budget time.Duration) (Judgement, error) {
-	within := limit{time.Now(), budget}
-	j, err := inBothOrders(ctx, r, q, within)
+	j, err := inBothOrders(ctx, r, q, limit{time.Now(), budget})
 	doubts := r.Doubts
 	doubt := map[checkers.Verdict]string{checkers.Holds: doubts.Holds, checkers.Violated: doubts.Violated}[j.Verdict]
 	if err == nil && doubt != "" {
@@ -53,12 +52,6 @@ func Recording(ctx context.Context, r *historyfile.Recording, q *Question, budge
 		j.Summary = inFileNotation(j.Summary)
 		for i := range j.Violations {
 			j.Violations[i].Message = inFileNotation(j.Violations[i].Message)
-		}
-	}
-	if err == nil && j.Verdict == checkers.Violated && len(j.Violations) > 0 {
-		advice := q.adviseInitial(ctx, r, within)
-		if advice != "" {
-			j.Violations[0].Message += "\n" + advice
 		}
 	}
 	return j, err

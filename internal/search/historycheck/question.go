@@ -72,10 +72,9 @@ type Question struct {
 	Property workload.Property // nil for linearizability and isolation
 	Summary  string            // of the property
 
-	level      isolation.Level
-	initial    initialValues
-	hasInitial bool // whether the settings say anything about initial values, even that there are none
-	balances   bool // whether the reads of a bank need the spelling of its sequential model
+	level    isolation.Level
+	initial  initialValues
+	balances bool // whether the reads of a bank need the spelling of its sequential model
 }
 
 // Ask returns the question that the settings pose about a recording. It is an error if a setting does not apply.
@@ -111,7 +110,6 @@ func Ask(r *historyfile.Recording, s Settings) (*Question, error) {
 	if q.balances && len(s.Initial) == 0 && !slices.ContainsFunc(r.History.Operations(), deposit) {
 		return nil, errors.New("--linearizable needs the first balances of a bank: want --initial ACCOUNT=AMOUNT")
 	}
-	q.hasInitial = len(s.Initial) > 0 || s.Total != nil
 	var err error
 	q.initial, err = parseInitial(s.Initial, q, r)
 	return q, err
