@@ -105,12 +105,7 @@ func (r *Report) add(o *executor.Outcome) {
 		o.Tally.Evidence.Discount() // if the failure is ignored, the hunt must hold by what other runs have examined
 	}
 	r.Tally.Add(&o.Tally)
-	took := o.Took
-	const firstRuns = 20
-	if r.Runs <= firstRuns { // they may have waited for a build
-		took = 0
-	}
-	r.costs.Add(o.Config.Seed, o.Counts.Events, took)
+	r.costs.Add(o.Config.Seed, o.Counts.Events)
 	switch o.Verdict {
 	case checkers.Violated:
 		r.addFailure(o)
