@@ -3,7 +3,6 @@ module seedbed.example
 go 1.26.0
 
 require (
-	github.com/agnivade/levenshtein v1.0.1
 	github.com/anishathalye/porcupine v1.3.1
 	github.com/cockroachdb/datadriven v1.0.3
 	github.com/dustin/go-humanize v1.0.0

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/agnivade/levenshtein"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
@@ -134,5 +134,5 @@ func nearest(name string, known []string) []string {
 }
 
 func edits(a, b string) int {
-	return levenshtein.ComputeDistance(strings.ToLower(a), strings.ToLower(b))
+	return prose.EditDistance(strings.ToLower(a), strings.ToLower(b))
 }

@@ -84,7 +84,8 @@ Rust, C or C++ are a script or an executable, and need linux/amd64 and a C compi
   seedbed maelstrom test -w broadcast --bin . --node-count 25 --time-limit 20 --rate 100 --latency 100 --html run.html`,
 		Args: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 && c.ArgsLenAtDash() != 0 {
-				return strayWord(args[0])
+				// Maelstrom passes such a word to the nodes, so that a mistyped flag has no effect there.
+				return fmt.Errorf("%+q is neither a flag nor the value of one; arguments for the nodes follow --", args[0])
 			}
 			return nil
 		},

@@ -143,13 +143,3 @@ func withProgram(parameters runner.Values, source maelstrom.Source, args []strin
 	maps.Copy(all, parameters)
 	return all
 }
-
-// strayWord returns the error for a word that belongs to no flag. Maelstrom passes those to the nodes, so that a
-// mistyped flag has no effect there.
-func strayWord(word string) error {
-	if name := strings.TrimLeft(word, "-‐‑‒–—−"); name != word && name != "" {
-		dashes := "--"[:min(len(name), 2)]
-		return fmt.Errorf("%q is no flag, since it has a typographic dash: want %s%s", word, dashes, name)
-	}
-	return fmt.Errorf("%q is neither a flag nor the value of one; arguments for the nodes follow --", word)
-}

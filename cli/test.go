@@ -136,11 +136,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if printsEvents {
 		summary = a.err
 	}
-	err = errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
-	if out.UnknownFlag != "" && goflags.Has(args, out.UnknownFlag) {
-		a.suggestTestFlag(out.UnknownFlag)
-	}
-	return err
+	return errors.Join(err, a.concludeTests(summary, session, search.seeds > 0 && err == nil))
 }
 
 // searchTestsCommand is the hidden command through which go test runs each test binary.

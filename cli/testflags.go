@@ -79,20 +79,6 @@ func (s *search) takeSwitches(args []string) (rest []string, err error) {
 	return args, nil
 }
 
-// suggestTestFlag names the command's own flags that resemble one which the tests have refused. That can't be done
-// before they run, since they may define any flag.
-func (a *app) suggestTestFlag(name string) {
-	own := []string{"seeds", "from", "for", "keep-going", "leaks", "plain"}
-	near := nearest(name, own)
-	if len(near) == 0 || slices.Contains(own, name) {
-		return
-	}
-	fmt.Fprintf(a.err, "The tests have no flag -%s. Did you mean -%s?\n", name, strings.Join(near, " or -"))
-	if name == "seed" {
-		fmt.Fprintln(a.err, "To repeat one seed, use -seeds 1 -from SEED.")
-	}
-}
-
 // changeDirectory does what -C does for the go command, and removes that flag.
 func changeDirectory(args []string) (rest []string, err error) {
 	directories, rest := goflags.Take(args, "C")

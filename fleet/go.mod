@@ -15,7 +15,6 @@ require (
 )
 
 require (
-	github.com/agnivade/levenshtein v1.0.1 // indirect
 	github.com/anishathalye/porcupine v1.3.1 // indirect
 	github.com/antithesishq/antithesis-sdk-go v0.9.0-default-no-op // indirect
 	github.com/dustin/go-humanize v1.0.0 // indirect

@@ -117,8 +117,7 @@ func Excerpt(text string) string {
 	return fmt.Sprintf("%q", text)
 }
 
-// EditDistance returns the Levenshtein distance in bytes. The library that package cli uses is not imported here,
-// because modules that use simtest do not have it in their go.sum, and would stop compiling.
+// EditDistance returns the Levenshtein distance in bytes.
 func EditDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

@@ -3,7 +3,6 @@ package testrun
 import (
 	"bytes"
 	"io"
-	"regexp"
 	"strings"
 	"sync"
 
@@ -18,9 +17,6 @@ type VerdictWriter struct {
 	held    []byte // the beginning of a line that may have to be corrected
 	inLine  bool   // the beginning of the line has been passed on
 
-	// UnknownFlag is the name of a flag that a test binary has refused, if any. Read it after go test has ended.
-	UnknownFlag string
-
 	mu     sync.Mutex
 	screen progress.Screen // nil unless progress is shown
 	shown  map[string]bool // what the user has seen: announcements, and reports by the directories of their schedules
@@ -33,9 +29,6 @@ func (s *Session) Writer(out io.Writer) *VerdictWriter {
 
 const okLine = "ok  \t"
 
-// refusedFlag matches the error of package flag.
-var refusedFlag = regexp.MustCompile(`flag provided but not defined: -([\w.-]+)`)
-
 func (w *VerdictWriter) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -44,10 +37,6 @@ func (w *VerdictWriter) Write(p []byte) (int, error) {
 	}
 	for piece := range bytes.Lines(p) {
 		w.noteReport(piece)
-		refusal := refusedFlag.FindSubmatch(piece)
-		if refusal != nil {
-			w.UnknownFlag = string(refusal[1])
-		}
 		w.held = append(w.held, piece...)
 		whole := piece[len(piece)-1] == '\n'
 		n := min(len(w.held), len(okLine))
