@@ -96,43 +96,19 @@ func whyMissed(f faults.Fault) string {
 	switch f.(type) {
 	case faults.Point, faults.Place:
 		return "the node did not get there while the entry lasted"
-	case faults.Buggify:
-		return "no node called Buggify with this name while the entry lasted"
 	case faults.DiskSlow, faults.SyncFailure, faults.SyncIgnored, faults.DiskFull, faults.BitRot, faults.Unreadable,
 		faults.Misdirect, faults.PowerLoss, faults.DiskLimit:
 		return "the disk was not used"
-	case faults.ReadError, faults.WriteError:
-		return "no call failed while the entry lasted"
 	case faults.Mute, faults.Loss, faults.Duplicate, faults.Corrupt, faults.Reorder, faults.Delay, faults.Hold:
 		return "no such message was sent while the entry lasted"
-	case faults.Reset, faults.Stall:
-		return "its message did not pass between the node and one that was up while the entry lasted"
 	case faults.ClientPause, faults.ClientCut, faults.ClientCrash, faults.Cue:
 		return `there was no client of that name; those of a workload have names such as "client 1"`
-	case faults.React:
-		return "it found no occasion for this reaction while the entry lasted"
-	case faults.Blackhole:
-		return "the node did not send or receive that TCP segment while the entry lasted"
 	case faults.NewAddress:
 		return "no crash, kill or stop restarted the machine while the entry lasted, " +
 			"or its address is static because another machine uses it without a lookup"
 	case faults.NXDomain:
 		return "no other server looked up the name while a crash, kill or stop kept the node down and the entry lasted"
-	case faults.Lookup:
-		return "no machine looked up the name while the entry lasted"
-	case faults.API:
-		return "the node is no outside API, or did not get that request while the entry lasted"
-	case faults.Action:
-		return "the world has no such action, or the operator was busy until fault injection stopped"
-	case faults.SlowStart:
-		return "no call of a program that was starting was delayed while the entry lasted"
-	case faults.Preempt:
-		return "no goroutine of a machine was paused while the entry lasted"
-	case faults.Failover:
-		return "the node is no database, or was failing over already"
-	case faults.DBCommit, faults.DBSlow, faults.DBFull, faults.DBRestart:
-		return "the node is no database, or no request met the fault while the entry lasted"
 	default:
-		return "the run ended before it"
+		return "it met nothing while the entry lasted, or the run ended before it"
 	}
 }

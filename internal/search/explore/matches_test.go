@@ -57,11 +57,11 @@ func TestFaultThatMatchesNothingMakesTheVerdictUnknown(t *testing.T) {
 		{faults.Entry{Fault: point("", "sent")}, ""},
 		{faults.Entry{Fault: point("", "send")}, "did not get there"},
 		{faults.Entry{Fault: faults.Buggify{Name: "twice", Rate: choice.Percent}}, ""},
-		{faults.Entry{Fault: faults.Buggify{Name: "thrice", Rate: choice.Percent}}, "no node called Buggify"},
+		{faults.Entry{Fault: faults.Buggify{Name: "thrice", Rate: choice.Percent}}, "it met nothing"},
 		{faults.Entry{Fault: faults.DiskSlow{Node: 1, By: 1000}}, ""},
 		{faults.Entry{Fault: faults.DiskSlow{Node: 2, By: 1000}}, "the disk was not used"},
-		{faults.Entry{Fault: faults.Stall{Node: 1, When: "sends", Times: 1 << 20}}, "its message did not pass"},
-		{faults.Entry{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: 1e6}}, "no goroutine of a machine"},
+		{faults.Entry{Fault: faults.Stall{Node: 1, When: "sends", Times: 1 << 20}}, "it met nothing"},
+		{faults.Entry{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: 1e6}}, "it met nothing"},
 		{faults.Entry{Fault: faults.Partition{Groups: [][]sim.NodeID{{1}}}}, ""},
 	} {
 		config := runner.Config{Plan: faults.Plan{c.entry}}
