@@ -1,13 +1,16 @@
 package store
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/host"
@@ -136,18 +139,11 @@ func (v Versions) nativeFiles() (files []string) {
 
 // CodeVersion returns the version or revision of the main module, "" if it is not known.
 func CodeVersion() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return ""
-	}
-	version := info.Main.Version
-	for _, setting := range info.Settings {
-		switch {
-		case setting.Key == "vcs.revision":
-			version = setting.Value[:min(12, len(setting.Value))]
-		case setting.Key == "vcs.modified" && setting.Value == "true":
-			version += " (modified)"
-		}
+	info := module.Info()
+	revision := module.Setting(info, "vcs.revision")
+	version := cmp.Or(fmt.Sprintf("%.12s", revision), info.Main.Version)
+	if module.Setting(info, "vcs.modified") == "true" {
+		version += " (modified)"
 	}
 	return version
 }

@@ -16,6 +16,7 @@ import (
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/sim"
@@ -116,79 +117,58 @@ func checkVersion(data []byte) error {
 // WriteJSON writes the repro in the format that [ReadRepro] reads, with each
 // override and each fault on a line of its own.
 func (r *Repro) WriteJSON(out io.Writer) error {
-	short := *r
-	short.Plan, short.Overrides, short.Search, short.Listed = nil, nil, nil, nil
-	short.Nodes, short.Draws = nil, nil
-	short.Violation = redacted(r.Violation) // it may have been read from an older file
-	var text bytes.Buffer
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false)
-	encoder.SetIndent("", "  ")
-	if err := encoder.Encode(&short); err != nil {
-		return err
-	}
-	fields, err := arrayField("plan", r.Plan)
-	if err != nil {
-		return err
-	}
-	if len(r.Overrides) > 0 {
-		overrides, err := arrayField("overrides", r.Overrides)
-		if err != nil {
-			return err
-		}
-		fields = overrides + ",\n  " + fields
-	}
-	if len(r.Nodes) > 0 {
-		names, err := json.Marshal(r.Nodes)
-		if err != nil {
-			return err
-		}
-		fields = fmt.Sprintf("\"nodes\": %s,\n  %s", names, fields)
-	}
-	if len(r.Draws) > 0 {
-		draws, err := arrayField("draws", r.Draws)
-		if err != nil {
-			return err
-		}
-		fields = draws + ",\n  " + fields
-	}
+	file := struct {
+		Repro
+		SeedText string `json:"seedText,omitempty"`
+	}{Repro: *r}
 	if r.Seed >= 1<<53 { // JavaScript rounds such a seed
-		fields = fmt.Sprintf("\"seedText\": \"%d\",\n  %s", r.Seed, fields)
+		file.SeedText = fmt.Sprint(r.Seed)
 	}
-	file := bytes.Replace(text.Bytes(), []byte(`"plan": null`), []byte(fields), 1)
+	file.Violation = redacted(r.Violation) // it may have been read from an older file
+
+	// A reader wants arrays, and no null.
+	file.Plan = append(faults.Plan{}, r.Plan...)
 	if r.Listed != nil {
-		steps, err := r.Listed.field()
-		if err != nil {
-			return err
-		}
-		file = fmt.Appendf(bytes.TrimSuffix(file, []byte("\n}\n")), ",\n  %s\n}\n", steps)
+		file.Listed = new(*r.Listed)
+		file.Listed.Plan = append(faults.Plan{}, r.Listed.Plan...)
+		file.Listed.List = append([]steplist.Step{}, r.Listed.List...)
 	}
-	if r.Search != nil { // on one line at the end, since a reader has no use for it
-		search, err := json.Marshal(r.Search)
-		if err != nil {
-			return err
-		}
-		file = fmt.Appendf(bytes.TrimSuffix(file, []byte("\n}\n")), ",\n  \"search\": %s\n}\n", search)
+
+	var compact bytes.Buffer
+	encoder := json.NewEncoder(&compact)
+	encoder.SetEscapeHTML(false) // subjects such as "1->2 Vote" stay readable
+	if err := encoder.Encode(&file); err != nil {
+		return err
 	}
-	_, err = out.Write(file)
+	_, err := fmt.Fprintln(out, layOut(bytes.TrimSpace(compact.Bytes()), "\n"))
 	return err
 }
 
-// arrayField formats a field of an object with each item on a line of its own.
-func arrayField[T any](name string, items []T) (string, error) {
-	if len(items) == 0 {
-		return fmt.Sprintf("%q: []", name), nil
+// layOut gives each field of an object a line, and each object of an array. The value is valid JSON without spaces, so
+// decoding it can't fail. Newline includes the indentation of the value.
+func layOut(value json.RawMessage, newline string) string {
+	isObject := bytes.HasPrefix(value, []byte(`{"`))
+	if !isObject && !bytes.HasPrefix(value, []byte("[{")) {
+		return string(value)
 	}
-	var text bytes.Buffer
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false) // subjects such as "1->2 Vote" stay readable
-	for _, item := range items {
-		if err := encoder.Encode(item); err != nil {
-			return "", err
+	inner := newline + "  "
+	var lines []string
+	decoder := json.NewDecoder(bytes.NewReader(value))
+	_, _ = decoder.Token() // the opening bracket
+	for decoder.More() {
+		var item json.RawMessage
+		if !isObject {
+			_ = decoder.Decode(&item)
+			lines = append(lines, string(item))
+			continue
 		}
+		token, _ := decoder.Token()
+		name, _ := json.Marshal(token)
+		_ = decoder.Decode(&item)
+		lines = append(lines, fmt.Sprintf("%s: %s", name, layOut(item, inner)))
 	}
-	lines := strings.ReplaceAll(strings.TrimSuffix(text.String(), "\n"), "\n", ",\n    ")
-	return fmt.Sprintf("%q: [\n    %s\n  ]", name, lines), nil
+	opening, closing := string(value[0]), string(value[len(value)-1])
+	return opening + inner + strings.Join(lines, ","+inner) + newline + closing
 }
 
 // Save writes the repro to its file in dir, and returns the path.

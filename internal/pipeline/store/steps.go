@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,13 +16,13 @@ import (
 // A ListedRun is the second run of a repro: the same failure as a short list of steps. It has the parameters and the
 // choices of the first.
 type ListedRun struct {
-	Plan      faults.Plan     `json:"plan"`    // the faults that are no steps
-	Without   []string        `json:"without"` // see [steplist.List]
+	Plan      faults.Plan     `json:"plan"`              // the faults that are no steps
+	Without   []string        `json:"without,omitempty"` // see [steplist.List]
 	List      []steplist.Step `json:"list"`
 	TraceHash sim.Hash        `json:"traceHash"`
 
 	// Only says that there is no first run: the failure was never found with a plan, or no longer is.
-	Only bool `json:"only"`
+	Only bool `json:"only,omitempty"`
 }
 
 // listedRunOf describes a run that follows a list. For any other it returns nil.
@@ -82,19 +81,4 @@ func (l *ListedRun) check() error {
 		used[step.ID] = true
 	}
 	return nil
-}
-
-// field formats the run as a field of a repro file, with each fault and each step on a line of its own.
-func (l *ListedRun) field() (string, error) {
-	plan, planErr := arrayField("plan", l.Plan)
-	list, listErr := arrayField("list", l.List)
-	hash, hashErr := json.Marshal(l.TraceHash)
-	if len(l.Without) > 0 {
-		plan += ",\n  \"without\": [\"" + strings.Join(l.Without, `", "`) + `"]`
-	}
-	if l.Only {
-		plan = "\"only\": true,\n  " + plan
-	}
-	object := fmt.Sprintf("{\n  %s,\n  %s,\n  \"traceHash\": %s\n}", plan, list, hash)
-	return `"steps": ` + strings.ReplaceAll(object, "\n", "\n  "), errors.Join(planErr, listErr, hashErr)
 }

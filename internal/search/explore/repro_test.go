@@ -229,7 +229,7 @@ func TestReadReproErrorsNameTheLine(t *testing.T) {
 		"no scenario":         {strings.Replace(good, `"raft"`, `""`, 1), `missing field "scenario"`},
 		"no plan":             {`{"seedbed-repro":1,"scenario":"raft","traceHash":"0000000000000001"}`, `missing field "plan"`},
 		"no trace hash":       {`{"seedbed-repro":1,"scenario":"raft","plan":[]}`, `missing field "traceHash"`},
-		"fault in a bad line": {strings.Replace(good, `"node":2`, `"node":"two"`, 1), "line 16: entry 1: isolate: node is a string: want an integer"},
+		"fault in a bad line": {strings.Replace(good, `"node":2`, `"node":"two"`, 1), "line 15: entry 1: isolate: node is a string: want an integer"},
 		"repeated field":      {strings.Replace(good, `"seed":`, `"seed": 1, "seed":`, 1), "line 9: seed: repeated field"},
 		"repeated parameter":  {strings.Replace(good, `"nodes":`, `"nodes": "5", "nodes":`, 1), "nodes: repeated field"},
 		"text at the end":     {good + "{}", "after top-level value"},
