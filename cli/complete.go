@@ -150,34 +150,16 @@ func (a *app) mistakeNames(args []string) (rows []row) {
 	return rows
 }
 
-// completeSetting completes first the NAME= of a parameter, and then its value.
+// completeSetting completes the NAME= of a parameter.
 func (a *app) completeSetting(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	name, _, named := strings.Cut(typed, "=")
 	var rows []row
-	add := func(r row) {
-		if !slices.ContainsFunc(rows, func(other row) bool { return other.name == r.name }) {
-			rows = append(rows, r)
-		}
-	}
 	for _, s := range a.givenScenarios(args) {
 		for _, p := range s.Parameters {
-			switch {
-			case !named:
-				add(row{p.ID + "=", p.Summary + ": " + runner.RangeOf(p)})
-			case p.ID == name && p.OneOf == nil && p.Default != "":
-				add(row{name + "=" + p.Default, "the default; " + runner.RangeOf(p)})
-			case p.ID == name:
-				for _, value := range p.OneOf {
-					add(row{name: name + "=" + value})
-				}
-			}
+			rows = append(rows, row{p.ID + "=", p.Summary + ": " + runner.RangeOf(p)})
 		}
 	}
 	found, directive := names(func([]string) []row { return rows })(c, args, typed)
-	if !named {
-		directive |= cobra.ShellCompDirectiveNoSpace
-	}
-	return found, directive
+	return found, directive | cobra.ShellCompDirectiveNoSpace
 }
 
 func profileNames([]string) []row {

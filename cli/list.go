@@ -12,7 +12,6 @@ import (
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/strategy"
 	"seedbed.example/internal/runner"
-	"seedbed.example/internal/search/historycheck"
 	"seedbed.example/protocols/mistake"
 )
 
@@ -37,90 +36,60 @@ type listedMistake struct {
 
 // A section lists everything of one kind.
 type section struct {
-	id       string // argument of the list command, and key in JSON
-	title    string
-	use      string // the command or flag that takes the names
-	objects  any    // JSON array
-	overview func() // prints the section among all others
-	details  func() // prints it alone; nil if that is the same
+	id      string // argument of the list command, and key in JSON
+	title   string
+	use     string // the command or flag that takes the names
+	objects any    // JSON array
+	rows    []row
+	brief   bool // among the other sections it shows only its names
 }
 
 func (a *app) sections() []section {
+	mistakes := []listedMistake{}
+	for _, s := range a.scenarios {
+		for _, m := range s.Mistakes {
+			mistakes = append(mistakes, listedMistake{m, s.ID})
+		}
+	}
+	models := modelNames(nil)
+	levels := each(isolation.AllLevels(), func(l isolation.Level) row { return row{l.String(), l.Summary()} })
 	return []section{
-		a.scenarioSection(),
-		a.mistakeSection(),
 		{
-			id: "strategies", title: "Strategies", use: programName() + " hunt SCENARIO --strategy NAME", objects: strategy.All(),
-			overview: func() {
-				a.printRows(each(strategy.All(), func(s strategy.Strategy) row { return row{s.ID, s.Summary} }))
-			},
+			id: "scenarios", title: "Scenarios", use: programName() + " run SCENARIO",
+			objects: each(a.scenarios, newListedScenario), rows: a.scenarioNames(nil),
 		},
 		{
-			id: "profiles", title: "Fault profiles", use: "--faults PROFILE", objects: faults.Profiles(),
-			overview: func() {
-				a.printRows(each(faults.Profiles(), func(p faults.Profile) row { return row{p.ID, p.Summary} }))
-			},
+			id: "mistakes", title: "Injected bugs", use: programName() + " hunt SCENARIO --mistake ID",
+			objects: mistakes, rows: a.mistakeNames(nil), brief: true,
 		},
+		{
+			id: "strategies", title: "Strategies", use: programName() + " hunt SCENARIO --strategy NAME",
+			objects: strategy.All(), rows: strategyNames(nil),
+		},
+		{id: "profiles", title: "Fault profiles", use: "--faults PROFILE", objects: faults.Profiles(), rows: profileNames(nil)},
 		{
 			id: "faults", title: "Faults", use: "--faults FILE", objects: faults.Kinds(),
-			overview: func() { a.printNames(each(faults.Kinds(), func(k faults.Kind) string { return k.ID })) },
-			details:  a.printFaultKinds,
+			rows: each(faults.Kinds(), func(k faults.Kind) row { return row{k.ID, k.Summary} }), brief: true,
 		},
 		{
 			id: "checkers", title: "Checkers", use: "what detects violations", objects: checklog.Checkers(),
-			overview: func() { a.printNames(each(checklog.Checkers(), func(c checklog.Checker) string { return c.ID })) },
-			details: func() {
-				a.printRows(each(checklog.Checkers(), func(c checklog.Checker) row { return row{c.ID, c.Summary} }))
-			},
+			rows: each(checklog.Checkers(), func(c checklog.Checker) row { return row{c.ID, c.Summary} }), brief: true,
 		},
 		{
 			id: "models", title: "Models", use: programName() + " check FILE --model NAME",
-			objects:  each(historycheck.Names(), func(m historycheck.Name) listedModel { return listedModel{m.ID, m.Summary} }),
-			overview: func() { a.printNames(each(historycheck.Names(), func(m historycheck.Name) string { return m.ID })) },
-			details: func() {
-				a.printRows(each(historycheck.Names(), func(m historycheck.Name) row { return row{m.ID, m.Summary} }))
-			},
+			objects: each(models, newListedModel), rows: models, brief: true,
 		},
 		{
 			id: "levels", title: "Isolation levels", use: programName() + " check FILE --level LEVEL",
-			objects:  each(isolation.AllLevels(), func(l isolation.Level) listedModel { return listedModel{l.String(), l.Summary()} }),
-			overview: func() { a.printNames(each(isolation.AllLevels(), isolation.Level.String)) },
-			details: func() {
-				a.printRows(each(isolation.AllLevels(), func(l isolation.Level) row { return row{l.String(), l.Summary()} }))
-			},
+			objects: each(levels, newListedModel), rows: levels, brief: true,
 		},
 	}
 }
 
-func (a *app) scenarioSection() section {
-	return section{
-		id: "scenarios", title: "Scenarios", use: programName() + " run SCENARIO", objects: each(a.scenarios, newListedScenario),
-		overview: func() {
-			a.printRows(each(a.scenarios, func(s *runner.Scenario) row { return row{s.ID, s.Summary} }))
-		},
-	}
-}
+func newListedModel(r row) listedModel { return listedModel{r.name, r.text} }
 
 func newListedScenario(s *runner.Scenario) listedScenario {
 	return listedScenario{s.ID, s.Summary, s.Model, s.Checkers, s.Parameters}
-}
-
-func (a *app) mistakeSection() section {
-	var all []listedMistake
-	for _, s := range a.scenarios {
-		for _, m := range s.Mistakes {
-			all = append(all, listedMistake{m, s.ID})
-		}
-	}
-	return section{
-		id: "mistakes", title: "Injected bugs", use: programName() + " hunt SCENARIO --mistake ID", objects: emptyNotNull(all),
-		overview: func() {
-			for _, s := range a.scenarios {
-				a.printNames(each(s.Mistakes, func(m mistake.Mistake) string { return m.ID }))
-			}
-		},
-		details: func() { a.printRows(each(all, func(m listedMistake) row { return row{m.ID, m.Summary} })) },
-	}
 }
 
 // printFaultKinds prints the kinds of fault with the fields that they have in a
@@ -167,9 +136,8 @@ Sections: scenarios, mistakes, strategies, profiles, faults, checkers, models, l
 				a.listScenario(s)
 				return nil
 			}
-			known := each(sections, func(s section) string { return s.id })
-			return &unknownName{What: "section or scenario", Name: args[0],
-				Known: append(known, each(a.scenarios, func(s *runner.Scenario) string { return s.ID })...)}
+			known := each(a.listedNames(nil), func(r row) string { return r.name })
+			return &unknownName{What: "section or scenario", Name: args[0], Known: known}
 		},
 	}
 }
@@ -184,18 +152,18 @@ func (a *app) listAll(sections []section) {
 		return
 	}
 	for _, s := range sections {
-		if s.id == "mistakes" && !a.hasMistakes() {
+		if len(s.rows) == 0 {
 			continue
 		}
 		a.printTitle(s.title, s.use)
-		s.overview()
+		if s.brief {
+			a.printNames(each(s.rows, func(r row) string { return r.name }))
+		} else {
+			a.printRows(s.rows)
+		}
 		fmt.Fprintln(a.out)
 	}
 	fmt.Fprintf(a.out, "For details: %s list mistakes (or another section), %[1]s list %s (or another scenario)\n", self(), a.scenarios[0].ID)
-}
-
-func (a *app) hasMistakes() bool {
-	return slices.ContainsFunc(a.scenarios, func(s *runner.Scenario) bool { return len(s.Mistakes) > 0 })
 }
 
 func (a *app) listSection(s section) {
@@ -204,10 +172,10 @@ func (a *app) listSection(s section) {
 		return
 	}
 	a.printTitle(s.title, s.use)
-	if s.details == nil {
-		s.overview()
+	if s.id == "faults" {
+		a.printFaultKinds()
 	} else {
-		s.details()
+		a.printRows(s.rows)
 	}
 }
 
