@@ -64,24 +64,27 @@ func (o *outputs) check(inputs ...string) error {
 // file from o, so that the report doesn't name it.
 func (a *app) writeOutputs(o *outputs, r *runner.Result) error {
 	r = r.Listed()
+	scenario, err := runner.Find(a.scenarios, r.Scenario)
+	if err != nil {
+		return err
+	}
 	return errors.Join(
 		writeOutput("--trace", &o.trace, func(w io.Writer) error { return export.WriteTrace(w, o.trace, r) }),
-		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, r) }),
-		writeOutput("--postmortem", &o.report, func(w io.Writer) error { return a.writePostMortem(w, r) }),
-		a.writeTest(o, r),
-		a.writeDisks(o, r),
+		writeOutput("--html", &o.html, func(w io.Writer) error { return a.writePage(w, scenario, r) }),
+		writeOutput("--postmortem", &o.report, func(w io.Writer) error {
+			return export.WritePostMortem(w, scenario, r, a.neighborsOf(r))
+		}),
+		a.writeTest(o, scenario, r),
+		a.writeDisks(o, scenario, r),
 	)
 }
 
-func (a *app) writeTest(o *outputs, r *runner.Result) error {
+func (a *app) writeTest(o *outputs, scenario *runner.Scenario, r *runner.Result) error {
 	if o.test == "" {
 		return nil
 	}
-	scenario, err := runner.Find(a.scenarios, r.Scenario)
-	if err == nil && !r.General() {
-		err = errors.New("a test can name only a bundled scenario: want one of those, or the line \"As a test\" that go test prints")
-	}
-	if err == nil {
+	err := errors.New("a test can name only a bundled scenario: want one of those, or the line \"As a test\" that go test prints")
+	if r.General() {
 		r = a.recorded(r)
 		_, err = testwriter.Write(a.ctx, testwriter.Request{Scenario: scenario, Failure: r, Neighbors: a.neighborsOf(r), Path: o.test})
 	}
@@ -92,45 +95,35 @@ func (a *app) writeTest(o *outputs, r *runner.Result) error {
 	return nil
 }
 
-// asTestLines returns the line of a report that says how to write the failure of a repro file as a test, if that is possible.
-func asTestLines(r *runner.Result, file string) []string {
-	if r == nil || !r.General() || host.Of(r.World).HasMachines() {
+// commandsFor returns the lines of a report that say what to do with a repro file, or none if that is "". The run is that of
+// the file, or nil.
+func commandsFor(r *runner.Result, file string) []string {
+	if file == "" {
 		return nil
 	}
-	return []string{fmt.Sprintf("As a test: %s replay %s --test %s_%d_test.go", self(), quote(file), r.Scenario, r.Config.Seed)}
+	replay := self() + " replay " + quote(file)
+	lines := []string{"Replay:   " + replay, "Explain:  " + replay + " --explain", "Picture:  " + self() + " view " + quote(file)}
+	if r != nil && r.General() && !host.Of(r.World).HasMachines() {
+		lines = append(lines, fmt.Sprintf("As a test: %s --test %s_%d_test.go", replay, r.Scenario, r.Config.Seed))
+	}
+	return lines
 }
 
-func (a *app) writeDisks(o *outputs, r *runner.Result) error {
+func (a *app) writeDisks(o *outputs, scenario *runner.Scenario, r *runner.Result) error {
 	if o.disks == "" {
 		return nil
 	}
-	scenario, err := runner.Find(a.scenarios, r.Scenario)
-	if err == nil {
-		err = triage.WriteDisks(a.ctx, scenario, r, o.disks)
-	}
-	if err != nil {
+	if err := triage.WriteDisks(a.ctx, scenario, r, o.disks); err != nil {
 		o.disks = ""
 		return fmt.Errorf("--disks: %w", err)
 	}
 	return nil
 }
 
-func (a *app) writePage(w io.Writer, r *runner.Result) error {
-	scenario, err := runner.Find(a.scenarios, r.Scenario)
-	if err != nil {
-		return err
-	}
+func (a *app) writePage(w io.Writer, scenario *runner.Scenario, r *runner.Result) error {
 	shown := triage.Page(scenario, r, a.neighborsOf(r)...)
 	shown.Sections = maelstrom.Sections(r)
 	return shown.Write(a.ctx, w)
-}
-
-func (a *app) writePostMortem(w io.Writer, r *runner.Result) error {
-	scenario, err := runner.Find(a.scenarios, r.Scenario)
-	if err != nil {
-		return err
-	}
-	return export.WritePostMortem(w, scenario, r, a.neighborsOf(r))
 }
 
 // writeOutput writes the file that a flag names, if it does. After an error it clears

@@ -123,13 +123,7 @@ testdata/seedbed unless you pass --repros.`,
 				return unwritten
 			}
 			a.printRun(result, outputs{})
-			lines := []string{shrunk.String()}
-			if path != "" {
-				replay := self() + " replay " + quote(path)
-				lines = append(lines, "Replay:  "+replay, "Explain: "+replay+" --explain", "Picture: "+self()+" view "+quote(path))
-				lines = append(lines, asTestLines(result, path)...)
-			}
-			a.printer().Block(lines)
+			a.printer().Block(append([]string{shrunk.String()}, commandsFor(result, path)...))
 			return unwritten
 		},
 	}

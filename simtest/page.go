@@ -23,9 +23,6 @@ func (p *property) page(t testing.TB, r recorded, repro string) string {
 	if request.View != "" {
 		return request.View
 	}
-	if request.Command != "" { // which is an older seedbed replay, and not go test
-		return "add --html FILE to that command, to get one that draws the failure"
-	}
 	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
 		return "for an HTML diagram of this run, add -artifacts to the command \"Run again\""
 	}
