@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"strconv"
 	"strings"
@@ -66,11 +65,7 @@ type benchmark struct {
 
 // repetitions returns the value of -count. After so many samples, those for the next value of -cpu begin.
 func repetitions() uint64 {
-	count := flag.Lookup("test.count")
-	if count == nil { // a program has called testing.Benchmark
-		return 1
-	}
-	n, _ := strconv.ParseUint(count.Value.String(), 10, 64)
+	n, _ := strconv.ParseUint(flagValue("test.count"), 10, 64) // testing.Benchmark needs no flags
 	return max(n, 1)
 }
 

@@ -4,7 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -33,8 +32,7 @@ func (in invocation) command(test string) string {
 		chdir = " -C " + quoteIfNeeded(in.chdir)
 	}
 	command := "go test" + chdir
-	info, ok := debug.ReadBuildInfo()
-	firstBuild := ok && overlay.IsFirstBuild(info) // go test would compile it all again
+	firstBuild := overlay.IsFirstBuild(module.Info()) // go test would compile it all again
 	if firstBuild || in.container != nil {
 		command = "go run" + chdir + " " + module.Path + "/cmd/simtest"
 	}

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"fmt"
 	"regexp"
 	"slices"
@@ -32,13 +31,7 @@ func inSubtest(t *testing.T, name string, f func(*testing.T)) {
 // matches the test. An empty filter selects all.
 type filter []*regexp.Regexp
 
-func filterOf(test string) filter {
-	run := flag.Lookup("test.run")
-	if run == nil {
-		return nil
-	}
-	return parseFilter(run.Value.String(), test)
-}
+func filterOf(test string) filter { return parseFilter(flagValue("test.run"), test) }
 
 func parseFilter(run, test string) (f filter) {
 	names := strings.Split(test, "/")

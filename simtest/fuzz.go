@@ -103,17 +103,11 @@ func (p *property) probe(f testing.TB) {
 }
 
 // isFuzzWorker reports whether this process only runs inputs for another one.
-func isFuzzWorker() bool {
-	worker := flag.Lookup("test.fuzzworker")
-	return worker != nil && worker.Value.String() == "true"
-}
+func isFuzzWorker() bool { return flagValue("test.fuzzworker") == "true" }
 
 // fuzzing reports whether the go command generates inputs, and doesn't just run the
 // saved ones.
-func fuzzing() bool {
-	pattern := flag.Lookup("test.fuzz")
-	return pattern != nil && pattern.Value.String() != ""
-}
+func fuzzing() bool { return flagValue("test.fuzz") != "" }
 
 // limitMinimizing sets the flag -fuzzminimizetime if the user has not. The go command minimizes
 // each input that reaches new code, and each try is a run. With its default of a minute there

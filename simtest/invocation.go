@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -32,8 +31,7 @@ type invocation struct {
 var packageDir, _ = os.Getwd()
 
 var invoked = sync.OnceValue(func() invocation {
-	byGoTest := flag.Lookup("test.paniconexit0")
-	if byGoTest == nil || byGoTest.Value.String() != "true" { // the user has started the binary itself
+	if flagValue("test.paniconexit0") != "true" { // the user has started the binary itself
 		return invocation{dir: packageDir}
 	}
 	found := invocationOf(parents())

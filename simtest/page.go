@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"io"
 	"path/filepath"
 	"strings"
@@ -23,7 +22,7 @@ func (p *property) page(t testing.TB, r recorded, repro string) string {
 	if request.View != "" {
 		return request.View
 	}
-	if artifacts := flag.Lookup("test.artifacts"); artifacts == nil || artifacts.Value.String() != "true" {
+	if flagValue("test.artifacts") != "true" {
 		return "for an HTML diagram of this run, add -artifacts to the command \"Run again\""
 	}
 	name := filepath.Base(savedDir(p.test)) + "-" + strings.TrimSuffix(filepath.Base(repro), ".repro.json") + ".html"

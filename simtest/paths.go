@@ -5,21 +5,16 @@ import (
 	"hash/fnv"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/filename"
+	"seedbed.example/internal/base/module"
 )
 
 // packagePath returns the import path of the package under test.
-func packagePath() string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		return strings.TrimSuffix(info.Path, ".test")
-	}
-	return ""
-}
+func packagePath() string { return strings.TrimSuffix(module.Info().Path, ".test") }
 
 // maxElement is the maximum length of a directory made from a test's name. Most file
 // systems allow 255 bytes.

@@ -3,7 +3,6 @@ package simtest
 import (
 	"context"
 	"errors"
-	"flag"
 	"regexp"
 	"strconv"
 	"time"
@@ -58,7 +57,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 	}
 
 	c := &triage.Case{Result: same}
-	if mayShrink() {
+	if flagValue("rapid.shrinktime") != "0s" {
 		how := p.triage(s.t).Shrink
 		how.PlanOnly = true // the property decides when time passes, which a list of steps would have to
 		how.Workers = 1     // rapid has never called the property concurrently
@@ -87,12 +86,6 @@ func (s *rapidSearch) shrunk() *triage.Case {
 		c.Shrunk = nil
 	}
 	return c
-}
-
-// mayShrink reports false if the user has turned shrinking off.
-func mayShrink() bool {
-	limit := flag.Lookup("rapid.shrinktime")
-	return limit == nil || limit.Value.String() != "0s"
 }
 
 var (

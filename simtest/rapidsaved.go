@@ -2,7 +2,6 @@ package simtest
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"math"
 	"path/filepath"
@@ -140,10 +139,4 @@ func describeDraws(draws []store.Draw) string {
 		texts = append(texts, draw.Label+" = "+prose.FirstLines(draw.Value, 1))
 	}
 	return excerpt(cmp.Or(strings.Join(texts, ", "), "no draws"))
-}
-
-// wantsNoFiles reports whether the user has told rapid to save no failures.
-func wantsNoFiles() bool {
-	noFile := flag.Lookup("rapid.nofailfile")
-	return noFile != nil && noFile.Value.String() == "true"
 }

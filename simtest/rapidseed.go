@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -35,9 +34,9 @@ var givenSeed = regexp.MustCompile(` '?-rapid\.seed='?\d+'`)
 
 // noteRapidSeed says what a test that passes with a given seed of rapid does not show.
 func (p *property) noteRapidSeed() {
-	seed := flag.Lookup("rapid.seed")
-	if seed != nil && seed.Value.String() != "0" {
-		p.noteIfPasses("the runs of -rapid.seed=" + seed.Value.String() + " depend on the code and on the releases of Seedbed " +
+	seed := flagValue("rapid.seed")
+	if seed != "" && seed != "0" {
+		p.noteIfPasses("the runs of -rapid.seed=" + seed + " depend on the code and on the releases of Seedbed " +
 			"and rapid, so after a change of those they do not show that a failure is fixed.")
 	}
 }

@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"flag"
 	"fmt"
 	"runtime"
 	"strconv"
@@ -44,11 +43,7 @@ func (s *rapidSearch) endIfLate() {
 // near. Rapid would let the test pass.
 func (p *property) shortfall(t *testing.T, held uint64) reason.Reason {
 	t.Helper()
-	checks := flag.Lookup("rapid.checks")
-	if checks == nil { // the test has replaced flag.CommandLine
-		return reason.Reason{}
-	}
-	wanted, _ := strconv.ParseUint(checks.Value.String(), 10, 64)
+	wanted, _ := strconv.ParseUint(flagValue("rapid.checks"), 10, 64) // 0 if the test has replaced flag.CommandLine
 	if testing.Short() {
 		const shortDivisor = 5 // as in rapid
 		p.note(t, fmt.Sprintf("%d of %d checks, because of -short", wanted/shortDivisor, wanted))

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"flag"
 	"fmt"
 	"reflect"
 	"strings"
@@ -115,4 +116,13 @@ func allowInTarget(f *testing.F) {
 			forbidden.SetBool(false)
 		}
 	}
+}
+
+// flagValue returns the value of a flag of go test or of rapid, or "" if the program has no such flag.
+func flagValue(name string) string {
+	f := flag.Lookup(name)
+	if f == nil {
+		return ""
+	}
+	return f.Value.String()
 }

@@ -107,7 +107,7 @@ func (p *property) triage(t testing.TB) triage.Triage {
 		}
 		return filepath.Join(dir, name)
 	}
-	if p.draw != nil && wantsNoFiles() || isBenchmark(p.test) { // no test would run the file of a benchmark
+	if p.draw != nil && flagValue("rapid.nofailfile") == "true" || isBenchmark(p.test) { // no test would run the file of a benchmark
 		how.Path = nil
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
