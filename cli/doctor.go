@@ -113,7 +113,7 @@ func (a *app) doctorText(r *doctor.Report) {
 	}
 	fmt.Fprintf(a.out, "%s, determinism: %s\n", name, a.paint.Verdict(r.Verdict()))
 	if r.Seeds > 0 {
-		where := append([]string{"in this process"}, descriptions(r.Processes)...)
+		where := append([]string{"in this process"}, each(r.Processes, doctor.Conditions.String)...)
 		fmt.Fprintf(a.out, "%s had the same run %s.\n", prose.LargeCount(r.Seeds, "seed"), strings.Join(where, ", "))
 	}
 	if r.Interrupted {
@@ -122,13 +122,4 @@ func (a *app) doctorText(r *doctor.Report) {
 	if r.Finding != nil {
 		fmt.Fprintf(a.out, "\n%v", r.Finding)
 	}
-}
-
-// descriptions returns the descriptions of conditions.
-func descriptions(processes []doctor.Conditions) []string {
-	var names []string
-	for _, c := range processes {
-		names = append(names, c.String())
-	}
-	return names
 }

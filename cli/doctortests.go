@@ -62,7 +62,7 @@ func (a *app) doctorTestsText(path string, r *doctor.TestsReport) {
 	fmt.Fprintf(a.out, "%s, determinism: %s\n", path, a.paint.Verdict(r.Verdict()))
 	if len(r.Processes) > 0 {
 		fmt.Fprintf(a.out, "%s had the same result %s.\n", prose.LargeCount(r.Runs, "run"),
-			strings.Join(descriptions(r.Processes), ", "))
+			strings.Join(each(r.Processes, doctor.Conditions.String), ", "))
 	}
 	switch {
 	case r.Interrupted:

@@ -54,12 +54,8 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 	if err != nil {
 		return nil, err
 	}
-	var header struct {
-		Version int `json:"seedbed-hunt"`
-	}
-	if json.Unmarshal(text, &header) == nil && header.Version > sessionVersion {
-		return nil, fmt.Errorf("%s: hunt format version %d is too new: this program reads versions up to %d",
-			path, header.Version, sessionVersion)
+	if err := jsonfile.CheckVersion(text, "hunt", sessionVersion); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	var saved sessionConfig
 	decoder := json.NewDecoder(bytes.NewReader(text))

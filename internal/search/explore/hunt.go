@@ -77,9 +77,6 @@ func (h Hunt) After(runs uint64) Hunt {
 	return h
 }
 
-// general reports whether the scenario is one of this module that is meant to be run with any parameters.
-func (h *Hunt) general() bool { return h.Scenario.General() }
-
 // runAfterCorpus runs all repro files of the corpus, and then hunts, unless one of them has failed.
 func (h Hunt) runAfterCorpus(ctx context.Context) (*Report, error) {
 	if err := h.Corpus.Renew(ctx, h.Replays()); err != nil {

@@ -86,7 +86,7 @@ func newReport(h Hunt) *Report {
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
 		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
 		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), period: period{began: time.Now()},
-		general: h.general(),
+		general: h.Scenario.General(),
 	}
 }
 
