@@ -48,6 +48,6 @@ func main() {
 		code = 1
 	}
 	stop()
-	os.RemoveAll(tree.dir)
+	os.RemoveAll(tree)
 	os.Exit(code)
 }

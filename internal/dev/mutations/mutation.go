@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A mutation replaces a text that occurs once in a file.
@@ -39,7 +41,7 @@ func (m mutation) apply(root string) (string, error) {
 
 // try returns the first test that fails with the mutation. It runs the expected tests and then, if rest is set, their
 // whole packages and all others.
-func (m mutation) try(ctx context.Context, tree workTree, rest bool) (killer string, err error) {
+func (m mutation) try(ctx context.Context, tree string, rest bool) (killer string, err error) {
 	order := slices.Clone(m.expected)
 	var dirs []string
 	if rest {
@@ -74,13 +76,13 @@ func (m mutation) try(ctx context.Context, tree workTree, rest bool) (killer str
 }
 
 // test runs tests while the file is mutated, and returns their first failure.
-func (m mutation) test(ctx context.Context, tree workTree, t tests) (*tests, error) {
-	file := filepath.Join(tree.dir, m.file)
+func (m mutation) test(ctx context.Context, tree string, t tests) (*tests, error) {
+	file := filepath.Join(tree, m.file)
 	original, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	mutated, err := m.apply(tree.dir)
+	mutated, err := m.apply(tree)
 	if err != nil {
 		return nil, err
 	}
@@ -92,9 +94,9 @@ func (m mutation) test(ctx context.Context, tree workTree, t tests) (*tests, err
 }
 
 // testedPackages returns the directories of the packages that have tests.
-func testedPackages(ctx context.Context, tree workTree) (dirs []string, err error) {
+func testedPackages(ctx context.Context, tree string) (dirs []string, err error) {
 	const format = `{{if or .TestGoFiles .XTestGoFiles}}.{{slice .ImportPath (len .Module.Path)}}{{end}}`
-	list := tree.goCommand(ctx, "list", "-tags=long", "-f", format, "./...")
+	list := gocmd.Go{Dir: tree}.Command(ctx, "list", "-tags=long", "-f", format, "./...")
 	list.Stderr = os.Stderr
 	output, err := list.Output()
 	for _, dir := range strings.Fields(string(output)) {
@@ -111,10 +113,10 @@ var failedTest = regexp.MustCompile(`(?m)^--- FAIL: (\S+)`)
 
 // firstFailure runs the tests, and returns the one that has failed, or nil. If their process has crashed or timed
 // out, it returns all of them.
-func (t tests) firstFailure(ctx context.Context, tree workTree) (*tests, error) {
+func (t tests) firstFailure(ctx context.Context, tree string) (*tests, error) {
 	// simtest and rapid save failures here, and would replay them in later runs.
 	for _, dir := range []string{"testdata", "testdata/seedbed", "testdata/rapid"} {
-		dir = filepath.Join(tree.dir, t.dir, dir)
+		dir = filepath.Join(tree, t.dir, dir)
 		if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 			defer os.RemoveAll(dir)
 		}
@@ -124,7 +126,7 @@ func (t tests) firstFailure(ctx context.Context, tree workTree) (*tests, error) 
 		command = []string{"tool", "simtest"}
 	}
 	arguments := append(command, "-tags=long", "-count=1", "-failfast", "-run="+t.run, "./"+t.dir)
-	test := tree.goCommand(ctx, arguments...)
+	test := gocmd.Go{Dir: tree}.Command(ctx, arguments...)
 	test.Cancel = func() error { return test.Process.Signal(os.Interrupt) } // so that it waits for the tests
 	output, err := test.CombinedOutput()
 	switch name := failedTest.FindSubmatch(output); {

@@ -55,7 +55,7 @@ func TestBroken(t *testing.T) { t.Fail() }
 		{"1 - 2", "Broken", "TestBroken does not pass without the mutation"},
 	} {
 		m := mutation{file: "sum.go", old: "1 + 2", new: c.new, expected: []tests{{".", c.run}}}
-		killer, err := m.try(t.Context(), workTree{dir: root}, false)
+		killer, err := m.try(t.Context(), root, false)
 		if got := fmt.Sprint(killer, " ", err); !strings.Contains(got, c.want) {
 			t.Errorf("%s, -run %s: got %q, want %q", c.new, c.run, got, c.want)
 		}
