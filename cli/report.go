@@ -10,7 +10,6 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/command/printer"
 	"seedbed.example/internal/faults"
-	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
@@ -140,21 +139,12 @@ func (a *app) printRun(r *runner.Result, o outputs) {
 func (a *app) printWithoutStory(r *runner.Result) {
 	r = a.recordedPlan(r)
 	a.printer().Violations(r.Violations)
-	a.printLead(r)
+	a.printer().Lead(r)
 	if r.Config.Steps != nil {
 		fmt.Fprintln(a.out, "\nThe faults of this run are among its steps, which --explain prints.")
 		return
 	}
 	a.printFaults(r)
-}
-
-// printLead prints the cause of a failure whose violation is only a symptom.
-func (a *app) printLead(r *runner.Result) {
-	var neighbors []explain.Neighbor
-	if host.Of(r.World).HasMachines() { // only the cause in a program's output needs a run that passes
-		neighbors = a.neighborsOf(r)
-	}
-	a.printer().Lead(r, neighbors)
 }
 
 // printExplanation prints how a run happened, and the mistake planted in it.

@@ -64,7 +64,7 @@ func savedLine(c *triage.Case) string {
 // explained describes a failing run, and how it happened.
 func explained(r recorded) string {
 	explanation := explain.Run(r.Result, r.neighbors...)
-	text := violationText(r.Result, fitted(explain.Titled(r.Violations[0].Checker, explanation.Headline)), r.neighbors)
+	text := violationText(r.Result, fitted(explain.Titled(r.Violations[0].Checker, explanation.Headline)))
 	if explanation.Needs.Heading != "" {
 		text += "\n\n" + prose.Shorten(explanation.Needs.String())
 	}
@@ -85,12 +85,12 @@ func fitted(violation string) string {
 	return short + ` The command "Run again" prints them.`
 }
 
-// violationText returns the first violation of a run and, if that is only a symptom, its cause.
-func violationText(r *runner.Result, text string, neighbors []explain.Neighbor) string {
+// violationText returns the first violation of a run and, for an overload, its cause.
+func violationText(r *runner.Result, text string) string {
 	if len(r.Violations) > 1 {
 		text += fmt.Sprintf("\n(the first of %d violations)", len(r.Violations))
 	}
-	lead := explain.Lead(r, neighbors...)
+	lead := explain.Lead(r)
 	if lead != "" {
 		text += "\n" + lead
 	}
@@ -112,7 +112,7 @@ func described(r *runner.Result) string {
 	first := r.Violations[0]
 	var b strings.Builder
 	violation := explain.Titled(first.Checker, first.Checker+": "+first.Message)
-	b.WriteString(violationText(r, prose.Abridge(violation, maxViolationLines), nil))
+	b.WriteString(violationText(r, prose.Abridge(violation, maxViolationLines)))
 	faults := explain.UnplannedFaults(r) // those that the test itself injects
 	plan := explain.WithoutPacing(r.Plan)
 	if len(plan) > 0 {

@@ -4,7 +4,6 @@ package machinetest
 
 import (
 	"net/http"
-	"os"
 	"regexp"
 	"sync"
 	"sync/atomic"
@@ -41,37 +40,6 @@ func TestReportListsTheSuspectServerFirst(t *testing.T) {
 	if !regexp.MustCompile(`(?s)of locked:.*of silent:\n1 goroutine waits to send.*of idle:`).MatchString(report) {
 		t.Errorf("want the mutex, then the handler, then the idle server:\n%s", report)
 	}
-}
-
-func TestAnExitIsNotBlamedWhileAMutexStaysLocked(t *testing.T) {
-	run := func(exits, locks bool) *runner.Result {
-		s := scenarios.New("exit", func(w *sim.World) scenarios.Setup {
-			w.Machine("s1", func() {
-				mutex := new(sync.Mutex)
-				if locks {
-					mutex.Lock()
-				}
-				lockLater(mutex)
-				select {}
-			})
-			w.Machine("s2", func() {
-				for time.Sleep(time.Second); !exits; {
-					time.Sleep(time.Second)
-				}
-				os.Exit(1)
-			})
-			w.Go("client", func(p *sim.Process) {
-				if exits {
-					p.Sleep(time.Hour)
-				}
-			})
-			return scenarios.Setup{MayExit: []sim.NodeID{2}}
-		}).Inner()
-		return runPayments(t, s, runner.Config{Record: true, Plan: faults.Plan{}})
-	}
-	passing := explain.Neighbor{Result: run(false, false)}
-	contains(t, explain.Cause(run(true, false), passing), "s2 has")
-	equal(t, []string{explain.Cause(run(true, true), passing)}, "")
 }
 
 func TestEachNeededPauseHasItsPlaceAndMark(t *testing.T) {

@@ -22,9 +22,9 @@ func (p Printer) RunNumbers(r *runner.Result, wall time.Duration) {
 		prose.Large(r.Counts.Events), prose.Large(r.Counts.Messages), prose.Large(r.Operations), Duration(r.Simulated), Duration(wall), r.Hash)
 }
 
-// Lead prints the cause of a failure whose violation is only a symptom.
-func (p Printer) Lead(r *runner.Result, neighbors []explain.Neighbor) {
-	lead := explain.Lead(r, neighbors...)
+// Lead prints the cause and the figures of an overload.
+func (p Printer) Lead(r *runner.Result) {
+	lead := explain.Lead(r)
 	if lead != "" {
 		fmt.Fprintf(p.Out, "\n%s\n", Indent(prose.Shorten(lead)))
 	}
@@ -37,7 +37,7 @@ func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, neighb
 		checker, message, _ := strings.Cut(explanation.Headline, ": ")
 		p.Violations([]checkers.Violation{{Checker: checker, Message: message}})
 	}
-	p.Lead(r, neighbors)
+	p.Lead(r)
 	if explanation.Needs.Heading != "" {
 		fmt.Fprintf(p.Out, "\n%s\n", prose.Shorten(explanation.Needs.String()))
 	}

@@ -26,7 +26,7 @@ func WritePostMortem(out io.Writer, s *runner.Scenario, r *runner.Result, neighb
 	if rest != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(rest))
 	}
-	if lead := explain.Lead(r, neighbors...); lead != "" {
+	if lead := explain.Lead(r); lead != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(lead))
 	}
 	unanswered := writeImpact(&b, r)

@@ -30,7 +30,7 @@ type heading struct {
 // timeOfViolation begins the messages of the engine. The page shows it elsewhere.
 var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 
-func newHeading(s *runner.Scenario, r *runner.Result, headline string, neighbors []explain.Neighbor) heading {
+func newHeading(s *runner.Scenario, r *runner.Result, headline string) heading {
 	h := heading{
 		Title: r.Scenario, Scenario: r.Scenario, Verdict: string(r.Verdict),
 		Headline: r.Reason, About: strings.Join(host.Of(r.World).Children().Descriptions(), "\n"),
@@ -52,7 +52,7 @@ func newHeading(s *runner.Scenario, r *runner.Result, headline string, neighbors
 		_, h.Proof, _ = strings.Cut(violations[0].Message, "\n")
 	}
 	h.addViolations(violations)
-	h.Cause = explain.Cause(r, neighbors...)
+	h.Cause = explain.Cause(r)
 	return h
 }
 

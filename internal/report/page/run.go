@@ -77,7 +77,7 @@ type findings struct {
 func newRun(s *runner.Scenario, r *runner.Result, found findings) *run {
 	explanation := explain.Run(r, found.neighbors...)
 	p := &run{ // the script wants [] and not null
-		heading: newHeading(s, r, explanation.Headline, found.neighbors), picture: newPicture(r.World), End: r.Simulated,
+		heading: newHeading(s, r, explanation.Headline), picture: newPicture(r.World), End: r.Simulated,
 		First: explanation.First, Last: explanation.Last, Legend: explanation.Legend, Omission: explanation.Omission(),
 		Needs: explanation.Needs, Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
 		Service: host.Of(r.World).HasMachines(), Damages: damagesOf(r.World),

@@ -77,7 +77,7 @@ func foldStarts(actions []*steps.Action, weights map[*steps.Action]int) {
 		if t.Actions[0].Kind != steps.Starts || fails || !isDetail || weights[a] >= decisive {
 			continue
 		}
-		telling := weights[a] >= strong || a.Troubled() || a.Kind == steps.Prints && LooksLikeError(a.Text)
+		telling := weights[a] >= strong || a.Troubled() || a.Kind == steps.Prints && looksLikeError(a.Text)
 		if !telling && len(t.Actions) > 1+linesOfStart {
 			weights[a] = -slight
 		}

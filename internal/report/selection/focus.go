@@ -57,8 +57,8 @@ func indexOfWord(text, word string) int {
 	return -1
 }
 
-// Gist returns a text without its numbers, times and hexadecimal IDs, so that it can be found in another run.
-func Gist(text string) string {
+// gist returns a text without its numbers, times and hexadecimal IDs, so that it can be found in another run.
+func gist(text string) string {
 	var b strings.Builder
 	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' }
 	for word := range strings.FieldsFuncSeq(text, separates) {
@@ -72,5 +72,5 @@ func Gist(text string) string {
 
 var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid)\b`)
 
-// LooksLikeError reports whether a line of output does.
-func LooksLikeError(line string) bool { return errorWords.MatchString(line) }
+// looksLikeError reports whether a line of output does.
+func looksLikeError(line string) bool { return errorWords.MatchString(line) }

@@ -44,7 +44,7 @@ func shapeOf(a *steps.Action) string {
 			content += o.Op + " " + o.File + " "
 		}
 	}
-	return fmt.Sprintln(a.Kind, a.Node, a.Peer, Gist(content))
+	return fmt.Sprintln(a.Kind, a.Node, a.Peer, gist(content))
 }
 
 // identityOfTask is identityOf for a task. Crash loops count their starts, and print other process IDs.

@@ -39,7 +39,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		weights[a] = relevance[a]
 		add(unusual && a.Task.Actions[0].Kind != steps.Starts, notable) // passing runs may just have no restart
 		add(a.Changes() || a.Kind == steps.Sends, notable)
-		add(a.Troubled() || a.Kind == steps.Prints && unusual && LooksLikeError(a.Text), notable)
+		add(a.Troubled() || a.Kind == steps.Prints && unusual && looksLikeError(a.Text), notable)
 		add(a.Task.OfClient || len(a.Task.During) > 0, notable)
 		add(seen[shape] > alike && weights[a] > 0, -notable)
 		add(a.Task.Early && !unusual, -strong-slight)
