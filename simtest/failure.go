@@ -68,7 +68,6 @@ func explained(r recorded) string {
 	if explanation.Needs.Heading != "" {
 		text += "\n\n" + prose.Shorten(explanation.Needs.String())
 	}
-	text += inShort(r, explanation)
 	story := strings.TrimSuffix(explanation.Story(), "\n")
 	if story != "" {
 		text += "\n\nHow it happened:\n    " + indented(story)
