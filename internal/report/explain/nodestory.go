@@ -143,7 +143,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	if overloaded {
 		e.Lines = merge(e.Lines, overloadLines(r))
 	} else if r.violation != nil {
-		e.conclusions = slices.Concat(n.afterword(), n.stillPaused(), n.stillUnderWay(story.Steps), n.remedy(story.Steps))
+		e.conclusions = slices.Concat(n.afterword(), n.stillPaused(), n.stillUnderWay(story.Steps))
 	}
 	why := r.result.Unlisted()
 	if why != "" && !overloaded {

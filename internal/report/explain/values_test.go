@@ -278,7 +278,7 @@ func TestEnvelopeIsNamedByItsKindAndLacksUnusedFields(t *testing.T) {
 	))
 	// A refusal is news, since another vote is granted.
 	expectParts(t, got, "sends Propose{Term:1 Block:0x4bf5122f…} to b", "a receives Vote{Term:0 Granted:false} from b", "zero or empty")
-	expectNoParts(t, got, "Wire", "Context", "MessageKind")
+	expectNoParts(t, got, "Wire", "Context")
 }
 
 func TestOneofAndJSONAreNamedByTheirKinds(t *testing.T) {
@@ -313,16 +313,6 @@ func TestFieldNamedKindDoesNotRenameOneTypeAmongOthers(t *testing.T) {
 	type List struct{ Kind string }
 	got := report(t, nil, exchanging(List{"Pod"}, Next{}, Elect{}))
 	expectParts(t, got, `b receives List{Kind:"Pod"} from a`)
-}
-
-func TestReportNamesTheRemedyForBytesAndForOneKind(t *testing.T) {
-	type Frame struct{ A, B int }
-	got := report(t, nil, exchanging([]byte{8, 1}, []byte{8, 2}))
-	expectParts(t, got, "The messages are bytes.", "MessageKind", "DescribeWith")
-	got = report(t, nil, exchanging(Frame{1, 0}, Frame{2, 0}, Frame{1, 1}, Frame{2, 1}))
-	expectParts(t, got, "All messages are of the kind Frame.", "MessageKind")
-	got = report(t, nil, exchanging(Frame{1, 0}, Next{}, Frame{1, 1}, Next{}))
-	expectNoParts(t, got, "MessageKind")
 }
 
 func TestMiddleOfABusyStepIsCounted(t *testing.T) {
