@@ -54,9 +54,8 @@ func (c *Check) Write(out io.Writer) error {
 	if len(shown) < c.History.Len() {
 		p.Recorded += fmt.Sprintf(". This page has %s of them", prose.Large(len(shown)))
 	}
-	faults := c.shownFaults(shown)
-	c.addOperations(p, shown, faults)
-	c.addStory(p, faults)
+	c.addOperations(p, shown)
+	c.addStory(p)
 	return Viewer(p.Title, []*run{p}).Write(out)
 }
 
@@ -139,7 +138,7 @@ func (c *Check) shownOperations() (shown []shownOperation) {
 }
 
 // addOperations adds a lane for each client, and the events of the calls and returns, with the faults between them.
-func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFault) {
+func (c *Check) addOperations(p *run, shown []shownOperation) {
 	type moment struct {
 		order     uint64
 		operation int // an index of shown
@@ -164,7 +163,7 @@ func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFau
 	sorted.Func(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
 	origin, timed := timeOrigin(shown)
 
-	waiting := faults
+	waiting := c.shownFaults(shown)
 	addFaultsBefore := func(order uint64) {
 		for ; len(waiting) > 0 && waiting[0].After < order; waiting = waiting[1:] {
 			p.addFault(waiting[0], origin, timed)
@@ -197,7 +196,6 @@ func (c *Check) addOperations(p *run, shown []shownOperation, faults []*shownFau
 		})
 	}
 	addFaultsBefore(math.MaxUint64)
-	p.addFaultSpans(faults)
 }
 
 // exactTimes is the number of nanoseconds up to which the script of a page can count.
@@ -237,7 +235,7 @@ func (c *Check) answer(op *history.Operation) string {
 }
 
 // addStory adds the lines about the operations of the counterexample. Without one, the diagram has all operations.
-func (c *Check) addStory(p *run, faults []*shownFault) {
+func (c *Check) addStory(p *run) {
 	at := func(event uint64) time.Duration { return time.Duration(p.Events[event-1][0]) }
 	hasEvidence := slices.ContainsFunc(p.Operations, func(o operation) bool { return o.Evidence })
 	for _, o := range p.Operations {
@@ -258,7 +256,7 @@ func (c *Check) addStory(p *run, faults []*shownFault) {
 			p.Lines = append(p.Lines, line{At: at(o.Return), Event: o.Return, Text: text, Violation: o.Wrong})
 		}
 	}
-	p.addFaultLines(faults, hasEvidence)
+	p.addFaultLines(hasEvidence)
 	sorted.Func(p.Lines, func(a, b line) int { return cmp.Compare(a.Event, b.Event) })
 	if len(c.Violations) > 0 {
 		sentence, _, _ := strings.Cut(c.Violations[0].Message, "\n")

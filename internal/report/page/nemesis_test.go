@@ -26,14 +26,13 @@ func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {
 	}
 	c := &Check{History: recording.History, Faults: recording.Faults, Notation: func(text string) string { return text }}
 	p := &run{indexes: make(map[string]int64)}
-	shown := c.shownOperations()
-	c.addOperations(p, shown, c.shownFaults(shown))
+	c.addOperations(p, c.shownOperations())
 
 	var got []string
 	for _, s := range p.Spans {
-		got = append(got, fmt.Sprint(s.Text, " ", int(s.Began), "-", int(s.Ended)))
+		got = append(got, fmt.Sprint(s.Text, " ", int(s.Began)))
 	}
-	const want = `start-partition [:isolated "n1"] 20-50; kill "n2" 30-40; stop-packet 35-36; pause 50-0`
+	const want = `start-partition [:isolated "n1"] 20; kill "n2" 30; stop-packet 35; start :all 40; stop-partition 50; pause 50`
 	if strings.Join(got, "; ") != want || len(p.Events) != 8 {
 		t.Errorf("got %d events, and %s: want 8, and %s", len(p.Events), strings.Join(got, "; "), want)
 	}

@@ -48,6 +48,7 @@ type run struct {
 	Sections   []chart.Section `json:"sections"`
 
 	indexes map[string]int64 // of Texts
+	faults  []line           // of a history: the actions of its nemesis
 }
 
 type lane struct {
