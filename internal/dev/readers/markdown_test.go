@@ -82,20 +82,15 @@ func postMortemShowsText(render func(t reporter, file []byte) []byte) func(t rep
 		}
 		want := []string{
 			"li Violated: " + b + ".",
-			"li " + explain.Named(r, r.Plan[0]) + ": needed; if it is removed, the test passes",
+			"li " + explain.Run(r, holds...).Needs.Faults[0].Text,
 			"li The code has an injected bug (" + a + "): " + b + ". Source: " + a + ".",
 			"li " + a + ": " + b + "! (usually " + b + ")",
-			"p The check " + b + " in a test that runs many seeds with faults. This failure, as a test, takes " +
-				"milliseconds: keep its repro file.",
 		}
 		if a != "" {
 			want = append(want, "h1 Post-mortem: "+a)
 		}
 		if title != "" {
 			want = append(want, "p "+title)
-		}
-		if a+"!" != b {
-			want = append(want, "li These checks found nothing: "+a+"!.")
 		}
 		for _, line := range explain.Run(r).Lines {
 			want = append(want, "td "+line.Text)

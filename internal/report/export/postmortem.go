@@ -1,9 +1,10 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
 	"io"
-	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -29,14 +30,14 @@ func WritePostMortem(out io.Writer, s *runner.Scenario, r *runner.Result, neighb
 	if lead := explain.Lead(r); lead != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownBlock(lead))
 	}
-	unanswered := writeImpact(&b, r)
-	b.WriteString("\n## Timeline\n\n| time | what happened |\n|---|---|\n")
+	writeImpact(&b, r)
+	b.WriteString("\n## Timeline\n\n| step | time | what happened |\n|---|---|---|\n")
 	story := explain.Run(r, neighbors...)
 	writeRows(&b, story.Lines)
 	if story.Omission() != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownText(story.Omission()))
 	}
-	writeTrigger(&b, r, neighbors)
+	writeTrigger(&b, r, story.Needs)
 	b.WriteString("\n## Conditions\n\n")
 	for _, m := range s.Mistakes {
 		if m.ID == r.Config.Mistake {
@@ -50,23 +51,14 @@ func WritePostMortem(out io.Writer, s *runner.Scenario, r *runner.Result, neighb
 		}
 	}
 	fmt.Fprintf(&b, "- %d servers, %s of clients\n", r.Servers, prose.Count(r.Operations, "operation"))
-	b.WriteString("\n## What limited the damage\n\n")
-	if held := slices.DeleteFunc(slices.Clone(s.Checkers), func(id string) bool {
-		return slices.ContainsFunc(r.Violations, func(v checkers.Violation) bool { return v.Checker == id })
-	}); len(held) > 0 {
-		fmt.Fprintf(&b, "- These checks found nothing: %s.\n", markdownText(strings.Join(held, ", ")))
-	}
-	fmt.Fprintf(&b, "- %d of %d operations were answered.\n", r.Operations-unanswered, r.Operations)
-	fmt.Fprintf(&b, "\n## What would have caught it\n\nThe check %s in a test that runs many seeds with faults. "+
-		"This failure, as a test, takes milliseconds: keep its repro file.\n", markdownCode(v.Checker))
 	_, err := io.WriteString(out, b.String())
 	return err
 }
 
-// writeImpact writes what clients noticed, and returns how many operations were not answered.
-func writeImpact(b *strings.Builder, r *runner.Result) (unanswered int) {
+// writeImpact writes what clients noticed.
+func writeImpact(b *strings.Builder, r *runner.Result) {
 	b.WriteString("\n## Impact\n\n")
-	slowest := time.Duration(0)
+	unanswered, slowest := 0, time.Duration(0)
 	for _, op := range r.World.History().Operations() {
 		switch op.Outcome {
 		case history.OK:
@@ -79,7 +71,6 @@ func writeImpact(b *strings.Builder, r *runner.Result) (unanswered int) {
 	for _, v := range r.Violations {
 		fmt.Fprintf(b, "- Violated: %s.\n", markdownText(v.Checker))
 	}
-	return unanswered
 }
 
 // writeRows writes the lines of a story, and those that are nested in them.
@@ -92,46 +83,20 @@ func writeRows(b *strings.Builder, lines []explain.Line) {
 		for _, change := range l.Changes {
 			text += "<br>" + markdownText(change.String())
 		}
-		fmt.Fprintf(b, "| %v | %s |\n", l.At.Round(time.Microsecond), text)
+		step := ""
+		if l.Step > 0 {
+			step = strconv.Itoa(l.Step)
+		}
+		fmt.Fprintf(b, "| %s | %v | %s |\n", step, l.At.Round(time.Microsecond), text)
 		writeRows(b, l.Nested)
 	}
 }
 
-// writeTrigger writes the faults, and what the run does without each.
-func writeTrigger(b *strings.Builder, r *runner.Result, neighbors []explain.Neighbor) {
-	b.WriteString("\n## Trigger\n\n")
-	if explain.Healthy(r) {
-		fmt.Fprintln(b, explain.NoFault(r))
-		return
+// writeTrigger writes the faults that the failure needs.
+func writeTrigger(b *strings.Builder, r *runner.Result, needs explain.Needs) {
+	heading := cmp.Or(needs.Heading, "No fault is known to be needed. The timeline has those of the run.")
+	fmt.Fprintf(b, "\n## Trigger\n\n%s\n", markdownText(heading))
+	for _, f := range needs.Faults {
+		fmt.Fprintf(b, "- %s\n", markdownText(f.Text))
 	}
-	others := slices.DeleteFunc(slices.Clone(neighbors), func(n explain.Neighbor) bool {
-		return strings.HasPrefix(n.Without, explain.FirstOperation)
-	})
-	for _, entry := range explain.WithoutPacing(r.Plan) {
-		name, outcome := explain.NameFault(r, entry), ""
-		i := slices.IndexFunc(others, func(n explain.Neighbor) bool { return n.Without == name })
-		if i >= 0 {
-			outcome = outcomeWithout(r, others[i].Result)
-			others = slices.Delete(others, i, i+1)
-		}
-		fmt.Fprintf(b, "- %s%s\n", markdownText(explain.Named(r, entry)), outcome)
-	}
-	for _, n := range others {
-		fmt.Fprintf(b, "- %s%s\n", markdownText(n.Without), outcomeWithout(r, n.Result))
-	}
-	if len(r.Plan)+len(others) == 0 {
-		b.WriteString("The faults are in the timeline. None was tested alone.\n")
-	}
-}
-
-func outcomeWithout(r, neighbor *runner.Result) string {
-	switch {
-	case neighbor.Verdict == checkers.Holds:
-		return ": needed; if it is removed, the test passes"
-	case neighbor.Verdict == checkers.Unknown:
-		return ": if it is removed, the verdict is unknown"
-	case neighbor.Violations[0].SameKind(&r.Violations[0]):
-		return ": not needed, the run fails without it too"
-	}
-	return ": needed; if it is removed, the test fails in another way"
 }
