@@ -68,14 +68,6 @@ func TestTraceDescribesChangesOfRole(t *testing.T) {
 	})
 }
 
-func TestRoleHoldsFromItsBeginningUntilJustBeforeItsEnd(t *testing.T) {
-	ended := record.Role{Began: 2, Ended: 4}
-	lasting := record.Role{Began: 2}
-	for at, want := range map[time.Duration][2]bool{1: {false, false}, 2: {true, true}, 3: {true, true}, 4: {false, true}} {
-		expect(t, fmt.Sprint("at ", int(at)), [2]bool{ended.Holds(at), lasting.Holds(at)}, want)
-	}
-}
-
 func TestUnrecordedRunHasNoRoles(t *testing.T) {
 	w := sim.NewWorld(sim.Options{})
 	w.AddNode("node 1", takesRoles(map[int]string{1: "leader of term 1"}))

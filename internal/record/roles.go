@@ -13,13 +13,9 @@ type Role struct {
 	Node  engine.NodeID
 	Name  string // "leader of term 5"
 	Event uint64 // the ID of the event in which the node took it
+	Last  uint64 // likewise, in which it ended; 0 if it did not
 	Began time.Duration
 	Ended time.Duration // 0 if the node still had it at the end of the trace
-}
-
-// Holds reports whether the node had the role at virtual time at.
-func (r *Role) Holds(at time.Duration) bool {
-	return r.Began <= at && (r.Ended == 0 || at < r.Ended)
 }
 
 // Roles returns the roles that nodes had, in the order in which they began.
@@ -35,7 +31,7 @@ func Roles(t *engine.Trace) []Role {
 			continue
 		}
 		if i, ok := current[e.Node]; ok {
-			roles[i].Ended = e.At
+			roles[i].Ended, roles[i].Last = e.At, e.ID
 			delete(current, e.Node)
 		}
 		if e.Kind == engine.RoleEvent && e.Name != "" {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -72,7 +73,7 @@ func (n *nodeRun) outline(s *steps.Step) string {
 	if len(acts) == 0 {
 		return n.content(s)
 	}
-	return n.name(s.Node) + " " + enumerate(acts)
+	return n.name(s.Node) + " " + sketch.And(acts)
 }
 
 // mishaps says what faults have done to a step and to its messages.

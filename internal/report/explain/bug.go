@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/runner"
 	"seedbed.example/models"
@@ -172,7 +173,7 @@ func otherFigures(failing, correct *runner.Result) []Line {
 	if len(differences) == 0 {
 		return nil
 	}
-	return []Line{{At: correct.Simulated, Text: "the run has " + enumerate(differences)}}
+	return []Line{{At: correct.Simulated, Text: "the run has " + sketch.And(differences)}}
 }
 
 // otherAnswers returns a line for the first operation that ends otherwise than it does in another run.

@@ -95,24 +95,3 @@ func Run(result *runner.Result, neighbors ...Neighbor) *Explanation {
 	}
 	return e
 }
-
-// merge returns the lines of a story with others between them. Both are in the order of time. At the same time the
-// earlier event goes first, and one of the others that has no event precedes the story.
-func merge(story, others []Line) []Line {
-	var merged []Line
-	for _, l := range story {
-		for len(others) > 0 && precedes(&others[0], &l) {
-			merged = append(merged, others[0])
-			others = others[1:]
-		}
-		merged = append(merged, l)
-	}
-	return append(merged, others...)
-}
-
-func precedes(other, l *Line) bool {
-	if other.At != l.At {
-		return other.At < l.At
-	}
-	return l.Event == 0 || other.Event < l.Event
-}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 )
 
@@ -34,11 +35,14 @@ func plural(names []string) string {
 		}
 		group := names[0]
 		if len(numbers) > 1 {
-			group = kind + "s " + enumerate(numbers)
+			group = kind + "s " + sketch.And(numbers)
 		}
 		groups, names = append(groups, group), names[len(numbers):]
 	}
-	return enumerate(groups)
+	if groups == nil {
+		return ""
+	}
+	return sketch.And(groups)
 }
 
 // cutNumber splits a name such as "node 3". The kind is "" if the name does not end
@@ -52,11 +56,4 @@ func cutNumber(name string) (kind, number string) {
 		return "", name
 	}
 	return name[:at], name[at+1:]
-}
-
-func enumerate(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
 }

@@ -140,9 +140,7 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	if r.violation != nil {
 		e.Headline, e.finding = n.headline(), n.finding()
 	}
-	if overloaded {
-		e.Lines = merge(e.Lines, overloadLines(r))
-	} else if r.violation != nil {
+	if r.violation != nil && !overloaded {
 		e.conclusions = slices.Concat(n.afterword(), n.stillPaused(), n.stillUnderWay(story.Steps))
 	}
 	why := r.result.Unlisted()
@@ -272,7 +270,7 @@ func (n *nodeRun) stillPaused() []string {
 	if paused == nil {
 		return nil
 	}
-	return []string{"Still paused, with a timer or a message waiting since: " + enumerate(paused) + "."}
+	return []string{"Still paused, with a timer or a message waiting since: " + sketch.And(paused) + "."}
 }
 
 // stall returns the period without progress if that is the violation, or else nil.

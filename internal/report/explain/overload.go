@@ -146,7 +146,7 @@ func number(n float64) string {
 }
 
 // overloadLines says when retries began to matter, and when the queue was longest.
-func overloadLines(r *run) (lines []Line) {
+func overloadLines(r *run) (lines []*faultLine) {
 	if !r.missedObjective() {
 		return nil
 	}
@@ -164,16 +164,15 @@ func overloadLines(r *run) (lines []Line) {
 			i := slices.IndexFunc(o.retries, func(t time.Duration) bool { return t >= at })
 			text := fmt.Sprintf("retries raise the load on %s from %s to %s requests a second",
 				o.name, number(sent-retries), number(sent))
-			lines = append(lines, Line{At: o.retries[i], Text: text})
+			lines = append(lines, &faultLine{Line: Line{At: o.retries[i], Text: text}})
 			break
 		}
 	}
 	if _, longest := o.waiting(0, r.to); longest > len(o.servers) {
 		i := slices.IndexFunc(o.queue, func(q queueLength) bool { return q.length == longest })
 		text := fmt.Sprintf("the queue of %s is at its longest: %d requests wait", o.name, longest)
-		lines = append(lines, Line{At: o.queue[i].at, Text: text})
+		lines = append(lines, &faultLine{Line: Line{At: o.queue[i].at, Text: text}})
 	}
-	sorted.StableFunc(lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
 	return lines
 }
 
@@ -183,11 +182,11 @@ func (r *run) missedObjective() bool {
 }
 
 // unansweredLines has the last operations that have not succeeded.
-func unansweredLines(r *run) (lines []Line) {
+func unansweredLines(r *run) (lines []*faultLine) {
 	const most = 3
 	for _, op := range r.result.World.History().Operations() {
 		if op.Outcome != history.OK && op.Call <= r.to {
-			lines = append(lines, Line{At: op.Call, Text: fmt.Sprintf("client %d has no success with: %v", op.Client, op.Input)})
+			lines = append(lines, &faultLine{Line: Line{At: op.Call, Text: fmt.Sprintf("client %d has no success with: %v", op.Client, op.Input)}})
 		}
 	}
 	return lines[max(0, len(lines)-most):]

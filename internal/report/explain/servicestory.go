@@ -42,7 +42,7 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	}
 	o := newOutline(teller, service, shown)
 	leftOut := o.countHidden()
-	return &Explanation{Lines: merge(o.lines, overloadLines(r)), LeftOut: leftOut, Headline: o.headline()}
+	return &Explanation{Lines: o.lines, LeftOut: leftOut, Headline: o.headline()}
 }
 
 // An outline has the actions of a service in the order of time. The first of each task is a numbered step, and the others

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -32,5 +33,5 @@ func (n *nodeRun) stillUnderWay(printed []*steps.Step) []string {
 		messages = append(messages[:most], others)
 	}
 	advice := audience.ForAuthor(" Setup.Done can make the run wait longer.")
-	return []string{"Still under way at the final check: " + enumerate(messages) + "." + advice}
+	return []string{"Still under way at the final check: " + sketch.And(messages) + "." + advice}
 }

@@ -17,26 +17,6 @@ var buckets = []time.Duration{
 	time.Millisecond, 5 * time.Millisecond, 10 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 500 * time.Millisecond, time.Second, 5 * time.Second,
 }
 
-// A histogram counts durations.
-type histogram struct {
-	counts []int // of durations up to each bucket's limit
-	all    int
-	sum    time.Duration
-}
-
-func (h *histogram) add(d time.Duration) {
-	if h.counts == nil {
-		h.counts = make([]int, len(buckets))
-	}
-	for i, limit := range buckets {
-		if d <= limit {
-			h.counts[i]++
-		}
-	}
-	h.all++
-	h.sum += d
-}
-
 // labelEscapes are the only escape sequences of the text format: any other makes Prometheus refuse the whole file.
 var labelEscapes = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`)
 
@@ -47,7 +27,7 @@ func label(name, value string) string {
 // writeMetrics writes metrics of a run in the text format of Prometheus, as they are at its end.
 func writeMetrics(out io.Writer, r *runner.Result) error {
 	w := r.World
-	operations, requests := make(map[string]*histogram), make(map[string]*histogram)
+	operations, requests := make(map[string][]time.Duration), make(map[string][]time.Duration)
 	starts, dropped, open := make(map[string]int), make(map[string]int), make(map[string]int)
 	for _, s := range spansOf(w.Trace().Events) {
 		all, labels := requests, label("service", w.Name(s.node))+","+label("request", s.name)
@@ -58,10 +38,7 @@ func writeMetrics(out io.Writer, r *runner.Result) error {
 			open[label("node", w.Name(s.node))+","+label("request", s.name)]++
 			continue
 		}
-		if all[labels] == nil {
-			all[labels] = &histogram{}
-		}
-		all[labels].add(s.end - s.begin)
+		all[labels] = append(all[labels], s.end-s.begin)
 	}
 	for i := range w.Trace().Events {
 		switch e := &w.Trace().Events[i]; e.Kind {
@@ -72,14 +49,19 @@ func writeMetrics(out io.Writer, r *runner.Result) error {
 		}
 	}
 	var b strings.Builder
-	histograms := func(name, help string, all map[string]*histogram) {
+	histograms := func(name, help string, all map[string][]time.Duration) {
 		fmt.Fprintf(&b, "# HELP %s %s\n# TYPE %s histogram\n", name, help, name)
 		for _, labels := range slices.Sorted(maps.Keys(all)) {
-			h := all[labels]
-			for i, limit := range buckets {
-				fmt.Fprintf(&b, "%s_bucket{%s,le=\"%v\"} %d\n", name, labels, limit.Seconds(), h.counts[i])
+			durations, sum := slices.Sorted(slices.Values(all[labels])), time.Duration(0)
+			for _, d := range durations {
+				sum += d
 			}
-			fmt.Fprintf(&b, "%s_bucket{%s,le=\"+Inf\"} %d\n%s_sum{%s} %v\n%s_count{%s} %d\n", name, labels, h.all, name, labels, h.sum.Seconds(), name, labels, h.all)
+			for _, limit := range buckets {
+				within, _ := slices.BinarySearch(durations, limit+1)
+				fmt.Fprintf(&b, "%s_bucket{%s,le=\"%v\"} %d\n", name, labels, limit.Seconds(), within)
+			}
+			fmt.Fprintf(&b, "%s_bucket{%s,le=\"+Inf\"} %d\n", name, labels, len(durations))
+			fmt.Fprintf(&b, "%s_sum{%s} %v\n%s_count{%s} %d\n", name, labels, sum.Seconds(), name, labels, len(durations))
 		}
 	}
 	counters := func(name, help string, all map[string]int) {

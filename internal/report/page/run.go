@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/record"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/runner"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -136,7 +136,7 @@ func (p *run) text(s string) int64 {
 	return i
 }
 
-// addOperations adds the operations of the history. Calls and returns have the same order there as in the trace.
+// addOperations adds the operations of the history.
 func (p *run) addOperations(r *runner.Result) {
 	operations := r.World.History().Operations()
 	var wrong uint64 // the number of the call with the wrong answer
@@ -147,30 +147,24 @@ func (p *run) addOperations(r *runner.Result) {
 			evidence[op.Invoked] = true
 		}
 	}
-	var returned []int // indexes of operations
+	calls, recording := steps.CallsOf(r.World), record.Of(r.World).Sketches
 	for i := range operations {
-		if operations[i].Returned != 0 {
-			returned = append(returned, i)
+		op := &operations[i]
+		call, end := calls.Events(op)
+		if call == nil {
+			continue
 		}
-	}
-	sorted.Func(returned, func(a, b int) int { return cmp.Compare(operations[a].Returned, operations[b].Returned) })
-	events := r.World.Trace().Events
-	for i := range events {
-		switch e := &events[i]; {
-		case e.Kind == sim.InvokeEvent && len(p.Operations) < len(operations):
-			op := &operations[len(p.Operations)]
-			p.Operations = append(p.Operations, operation{
-				Call: e.ID, Outcome: op.Outcome.String(),
-				Text:  cmp.Or(record.Of(r.World).Sketches.Caption(op.Input), record.Of(r.World).Sketches.Text(e.ID), fmt.Sprint(op.Input)),
-				Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
-			})
-		case e.Kind == sim.ReturnEvent && len(returned) > 0 && returned[0] < len(p.Operations):
-			op, to := &operations[returned[0]], &p.Operations[returned[0]]
-			returned = returned[1:]
-			to.Return, to.Answer = e.ID, op.Outcome.String()
-			if op.Outcome == history.OK {
-				to.Answer = strings.Replace(models.Describe(op.Input, op.Output), fmt.Sprint(op.Input), to.Text, 1)
-			}
+		added := operation{
+			Call: call.ID, Outcome: op.Outcome.String(),
+			Text:  cmp.Or(recording.Caption(op.Input), recording.Text(call.ID), fmt.Sprint(op.Input)),
+			Wrong: wrong != 0 && op.Invoked == wrong, Evidence: evidence[op.Invoked],
 		}
+		if end != nil {
+			added.Return, added.Answer = end.ID, op.Outcome.String()
+		}
+		if end != nil && op.Outcome == history.OK {
+			added.Answer = strings.Replace(models.Describe(op.Input, op.Output), fmt.Sprint(op.Input), added.Text, 1)
+		}
+		p.Operations = append(p.Operations, added)
 	}
 }

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"slices"
 	"time"
 
 	"seedbed.example/internal/report/explain"
@@ -27,24 +26,9 @@ func spansOf(r *runner.Result) []span {
 	for _, e := range explain.Episodes(r) {
 		s := span{Kind: string(e.Kind), Node: e.Node, Text: e.Text, Began: e.Began, Ended: e.Ended}
 		if e.Kind == explain.RoleEpisode || e.Kind == explain.DownEpisode {
-			s.First = e.Event()
-			later := r.World.Trace().Events[s.First:]
-			end := slices.IndexFunc(later, s.endsWith)
-			if end >= 0 {
-				s.Last, s.Ended = later[end].ID, later[end].At
-			}
+			s.First, s.Last = e.First, e.Last
 		}
 		spans = append(spans, s)
 	}
 	return spans
-}
-
-func (s *span) endsWith(e sim.TraceEvent) bool {
-	switch e.Kind {
-	case sim.BootEvent, sim.CrashEvent, sim.HaltEvent:
-		return e.Node == s.Node
-	case sim.RoleEvent:
-		return e.Node == s.Node && e.Name != s.Text
-	}
-	return false
 }
