@@ -47,9 +47,6 @@ func (d *draft) value(v *Value, depth int) {
 		d.scalar(v)
 	case len(v.items) == 0 && v.unread > 0:
 		d.write(prose.Count(v.unread, "item"))
-	case depth > 0 && v.kind == structKind && v.zero && v.size > shortValue/2 && !all(v.items, isFlat):
-		d.write(v.text + "{}")
-		d.used.Zeros = true
 	case d.depth > 0 && depth >= d.depth && v.size > shortValue/4:
 		d.write(v.text + opening(v) + "…" + closing(v))
 		return
@@ -62,8 +59,6 @@ func (d *draft) value(v *Value, depth int) {
 		d.shown[c] = len(d.text) - start
 	}
 }
-
-func isFlat(field Item) bool { return len(field.Value.items) == 0 }
 
 func opening(v *Value) string {
 	if v.kind == listKind {
@@ -151,14 +146,12 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 	}
 	zeros := c.variety.needlessZeros(v)
 	e.indexes = slices.DeleteFunc(whole(v).indexes, func(i int) bool { return slices.Contains(zeros, i) })
-	if d.terse && v.size > shortValue && !isMessage {
-		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return v.items[i].Value.isAbsent() })
-	}
 	d.used.Zeros = d.used.Zeros || len(e.indexes) < len(v.items)
 	before := len(e.indexes)
 	switch {
-	case repeated && !isMessage && !isNearlyAll(c.distinguishing(v), v):
-		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return !slices.Contains(c.needed, i) })
+	case repeated && !isMessage:
+		needed := c.distinguishing(v)
+		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool { return !slices.Contains(needed, i) })
 	case v.size > d.repeatLength():
 		e.indexes = slices.DeleteFunc(e.indexes, func(i int) bool {
 			return c.variety.isLongConstant(v.items[i]) && d.hasShown(c.parts[i])
@@ -171,12 +164,6 @@ func (d *draft) fieldsOf(v *Value, c *class, repeated, isMessage bool) (e excerp
 		e.indexes, e.more = e.indexes[:d.fields], true
 	}
 	return e
-}
-
-// isNearlyAll reports whether some fields are all of a struct but one, which is short or an ID. That is not worth leaving out.
-func isNearlyAll(fields []int, v *Value) bool {
-	isShort := func(field Item) bool { return field.Value.size < shortestID || isID(field.Value.text) }
-	return len(fields) == len(v.items)-1 && all(v.items, isShort)
 }
 
 func whole(v *Value) excerpt {

@@ -83,7 +83,7 @@ func (c *card) draw(state *Value) []Part {
 	var s Sketch
 	for _, r := range rows {
 		if slices.Contains(latest, r) {
-			s.Field(label(r, latest), "%s", new(Printer).former(r.Value, 2*Width))
+			s.Field(label(r, latest), "%s", r.Value.within(2*Width))
 		}
 	}
 	return s.Parts

@@ -130,7 +130,6 @@ func TestSummaryHasThePartThatChanged(t *testing.T) {
 		all[7] = transaction{phase: phaseOf7}
 		return all
 	}
-	long := strings.Repeat("x", 1000)
 	for _, c := range []struct {
 		before, after any
 		want          string
@@ -145,7 +144,6 @@ func TestSummaryHasThePartThatChanged(t *testing.T) {
 		{upTo(100_000), upTo(100_001), "v[100000]:  > 100000"},
 		{table(0), table(1), "v[7].phase: working > prepared"},
 		{map[int]int{1: 1, 2: 2}, map[int]int{}, "v: {1:1 2:2} > {}"},
-		{long + "a", long + "b", fmt.Sprintf(`v: "…%sa" > "…%[1]sb"`, long[:30])},
 	} {
 		r := newTestRecording()
 		got := ""

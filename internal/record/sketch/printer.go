@@ -1,11 +1,6 @@
 package sketch
 
-import (
-	"maps"
-	"strings"
-
-	"seedbed.example/internal/base/redact"
-)
+import "maps"
 
 // A Printer writes the values of one report. It shortens long ones by their structure: it leaves out fields that are empty or
 // constant, abridges what it has printed before, and keeps those elements of a large collection that differ from others.
@@ -54,34 +49,9 @@ func (p *Printer) Text(v *Value) string { return p.within(v, maxText) }
 // Message is like Text, but a message keeps its own short fields even if it was printed before.
 func (p *Printer) Message(v *Value) string { return p.print(v, maxText, asMessage) }
 
-// Change returns the old and the new value. Of long strings it keeps the part in which they begin to differ.
+// Change returns the old and the new value. The old one needs little room, since it was printed when it was new.
 func (p *Printer) Change(c Change) (before, after string) {
-	areStrings := c.Old != nil && c.New != nil && c.Old.kind == stringKind && c.New.kind == stringKind
-	if !areStrings || c.Old.text == "" || isID(c.New.text) || mayBeJSON(c.Old) != mayBeJSON(c.New) {
-		return p.former(c.Old, maxText/4), p.Text(c.New)
-	}
-	at := firstDifference(c.Old.text, c.New.text)
-	excerpt := func(text string) string {
-		const before, after = 30, 60
-		if at <= 2*before {
-			return quote(text[:min(len(text), hugeText)], maxText/2)
-		}
-		rest := ""
-		if at+after < len(text) {
-			rest = "…"
-		}
-		return quote("…"+around(text, at, before, after)+rest, maxText/2)
-	}
-	return excerpt(c.Old.text), excerpt(c.New.text)
-}
-
-// former returns a value that is gone. It needs little room, since it was printed when it was new.
-func (p *Printer) former(v *Value, room int) string {
-	if p.terse && v != nil && !v.isScalar() && v.size > terseLength/2 && p.shown[p.census.classOf(v)] > 0 {
-		p.used.Repeats = true
-		return "…"
-	}
-	return p.print(v, room, asFormer)
+	return p.print(c.Old, maxText/4, asFormer), p.Text(c.New)
 }
 
 // Recall returns a message that the reader has just seen.
@@ -163,25 +133,4 @@ func (p *Printer) print(v *Value, room int, role role) string {
 		maps.Copy(p.shown, d.shown)
 	}
 	return string(d.text)
-}
-
-// firstDifference returns the length of the common beginning of two texts.
-func firstDifference(a, b string) (at int) {
-	for at < min(len(a), len(b)) && a[at] == b[at] {
-		at++
-	}
-	return at
-}
-
-// around returns so many bytes before and after a place in a text. Secrets are known by the names before them, so it redacts
-// a much wider part. If that has one, the place is found again as well as it can be.
-func around(text string, at, before, after int) string {
-	from := max(0, at-hugeText)
-	wide := text[from:min(len(text), at+after)]
-	redacted := redact.Text(wide)
-	at -= from
-	if redacted != wide {
-		at = min(len(redacted), len(redact.Text(wide[:at])))
-	}
-	return strings.ToValidUTF8(redacted[max(0, at-before):], "")
 }

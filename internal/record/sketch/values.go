@@ -80,9 +80,6 @@ func (v *Value) IsLong() bool { return v != nil && v.size > 2*shortValue }
 
 func (v *Value) isScalar() bool { return v.kind < structKind }
 
-// isAbsent reports whether a value is nil or an empty collection.
-func (v *Value) isAbsent() bool { return v.zero && (v.text == "nil" || !v.isScalar()) }
-
 func (v *Value) isSet() bool {
 	return v.kind == mapKind && !slices.ContainsFunc(v.items, func(item Item) bool { return !item.Value.isMember() })
 }

@@ -52,8 +52,6 @@ type Line struct {
 	Brief      string `json:"-"` // the gist of a step, if its server says in its own words what it does
 	Difference string `json:"-"` // the part of Brief that the same step of another run lacks
 	Routine    bool   `json:"-"` // the step only keeps a bundled protocol going
-
-	sequel string // of a nested line: its text as the end of the line before, or ""
 }
 
 // A Change is a part of a node's state that a step has changed.

@@ -24,7 +24,7 @@ func (st *states) last(story *selection.Story) (all []State) {
 		varying := slices.DeleteFunc(sketch.Parts(b.last), func(part sketch.Item) bool {
 			// A restart replaces the whole of a library, and most of it is the same as before.
 			replaced := b.lastChange(part.Name).order > 0 && !sketch.Equal(part.Value, b.first.At(part.Name))
-			return !st.varying[part.Name] && !replaced || st.terse && st.isAsAtTheStart(b, part)
+			return !st.varying[part.Name] && !replaced
 		})
 		state := State{Nodes: st.name(b.id), Fields: st.fields(varying, b.lastChange)}
 		switch {
@@ -37,20 +37,6 @@ func (st *states) last(story *selection.Story) (all []State) {
 		all = append(all, state)
 	}
 	return slices.DeleteFunc(all, State.isEmpty)
-}
-
-// isAsAtTheStart reports whether a part of a node's last state is as it was in its first, and no other node differs from it
-// there. A queue is empty between all steps.
-func (st *states) isAsAtTheStart(b *biography, part sketch.Item) bool {
-	return sketch.Equal(part.Value, b.first.At(part.Name)) && (part.Value.IsEmpty() || !st.differs(b, part.Name))
-}
-
-// differs reports whether another node has something else at a path of its last state.
-func (st *states) differs(b *biography, path string) bool {
-	return slices.ContainsFunc(st.nodes, func(other *biography) bool {
-		own := other.last.At(path)
-		return own != nil && !sketch.Equal(own, b.last.At(path))
-	})
 }
 
 // isInvolved reports whether the violation is about a node. An assertion or a check may look at any of them.

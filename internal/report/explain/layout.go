@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/record/sketch"
 )
 
@@ -34,39 +33,22 @@ func (e *Explanation) Story() string {
 
 func (e *Explanation) text(lines []Line) string {
 	var b strings.Builder
-	e.writeStates(&b, "At the start:", e.First)
+	writeStates(&b, "At the start:", e.First)
 	if e.Legend != "" {
 		fmt.Fprintln(&b, e.Legend)
 	}
 	for i := range lines {
-		l := lines[i]
-		if e.terse {
-			l = withSequels(l)
-		}
-		e.writeLine(&b, &l, "")
+		e.writeLine(&b, &lines[i], "")
 	}
 	omission := e.Omission()
 	if omission != "" {
 		fmt.Fprintln(&b, omission)
 	}
-	e.writeStates(&b, "At the end:", e.Last)
+	writeStates(&b, "At the end:", e.Last)
 	for _, text := range e.Conclusions() {
 		fmt.Fprintln(&b, text)
 	}
 	return Fold(b.String())
-}
-
-// withSequels returns a line into which its first nested lines are merged, as far as they only go on with its work.
-func withSequels(l Line) Line {
-	for len(l.Nested) > 0 && len(l.Changes) == 0 && !strings.Contains(l.Text, "\n") {
-		next := l.Nested[0]
-		if next.sequel == "" || next.Violation || next.Mark != "" || l.Mark != "" {
-			break
-		}
-		l.Printed = slices.Concat(l.Printed, next.Printed)
-		l.Text, l.Changes, l.Nested = l.Text+next.sequel, next.Changes, l.Nested[1:]
-	}
-	return l
 }
 
 func (e *Explanation) writeLine(b *strings.Builder, l *Line, nesting string) {
@@ -99,18 +81,14 @@ func (e *Explanation) writeLine(b *strings.Builder, l *Line, nesting string) {
 	}
 }
 
-func (e *Explanation) writeStates(b *strings.Builder, heading string, states []State) {
+func writeStates(b *strings.Builder, heading string, states []State) {
 	if len(states) > 0 {
 		fmt.Fprintln(b, heading)
 	}
 	const below = indent + indent + indent
 	for _, s := range states {
 		rows := s.Notes
-		switch {
-		case len(s.Fields) == 0:
-		case e.terse:
-			rows = append(bySteps(s.Fields, below), rows...)
-		default:
+		if len(s.Fields) > 0 {
 			rows = append([]string{wrapped(s.Fields, below)}, rows...)
 		}
 		fmt.Fprintf(b, "%s%s: %s\n", indent, s.Nodes, strings.Join(rows, "\n"+below))
@@ -193,27 +171,6 @@ func (f Field) String() string {
 		return f.Name + " " + f.Value
 	}
 	return fmt.Sprintf("%s %s (step %d)", f.Name, f.Value, f.Step)
-}
-
-// bySteps returns a row for the fields that each step has last changed, which names the step once.
-func bySteps(fields []Field, prefix string) (rows []string) {
-	fields = slices.Clone(fields)
-	last := &fields[len(fields)-1]
-	if last.Name == moreFields { // which stays at the end
-		last.Step = slices.MaxFunc(fields, func(a, b Field) int { return a.Step - b.Step }).Step
-	}
-	sorted.StableFunc(fields, func(a, b Field) int { return a.Step - b.Step })
-	for _, group := range groupBy(fields, func(a, b Field) bool { return a.Step == b.Step }) {
-		since := ""
-		if group[0].Step > 0 {
-			since = fmt.Sprintf("since step %d: ", group[0].Step)
-		}
-		for i := range group {
-			group[i].Step = 0
-		}
-		rows = append(rows, since+wrappedAfter(terseWidth, group, prefix+indent))
-	}
-	return rows
 }
 
 // Omission says what the lines leave out, or returns "".

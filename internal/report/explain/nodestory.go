@@ -122,17 +122,15 @@ func tellNodes(r *run, wordy bool) *Explanation {
 	}
 	n.printer.Begin(false)
 	writeValues()
-	var twins string
 	// The bundled protocols have chosen what they show.
 	if len(n.recording.Drawn) == 0 && isWordy(e, n.lastNumber) {
 		n.terse, e.terse = true, true
 		n.printer.Begin(true)
 		writeValues()
-		twins = removeTwins(e.Lines)
 	}
 
 	e.Cut, e.LeftOut = story.Cut, n.leftOut(story)
-	legend := []string{"", n.legend(story.Steps), notations(n.printer.Used(), n.terse), twins}
+	legend := []string{"", n.legend(story.Steps), notations(n.printer.Used(), n.terse)}
 	if story.Cut == 0 || !run.OnlyLandmarks {
 		legend[0] = states.numbering()
 	}
@@ -203,10 +201,6 @@ func (n *nodeRun) lines(story *selection.Story, states *states) (lines []Line) {
 		if l.Step > 0 && len(lines) > 0 && lines[len(lines)-1].Step == l.Step {
 			whole := &lines[len(lines)-1]
 			l.Step = 0
-			acts, isTimer := strings.CutPrefix(l.Text, n.name(s.Node)+" fires timer ")
-			if isTimer && s.Node == story.Steps[i-1].Node && !strings.Contains(acts, "\n") {
-				l.sequel = "; then " + acts
-			}
 			whole.Nested = append(whole.Nested, l)
 			continue
 		}

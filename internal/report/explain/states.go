@@ -138,9 +138,6 @@ func (st *states) isShared(b *biography, path string) bool {
 // mostFields is how many parts of a state are printed together. Of more, only half as many are.
 const mostFields = 64
 
-// moreFields is the name of the field that counts the others.
-const moreFields = "and"
-
 // fields returns parts of a state as text. Of too many it keeps those that have changed last.
 func (st *states) fields(parts []sketch.Item, lastChange func(path string) change) (fields []Field) {
 	ranked := slices.Clone(parts)
@@ -154,7 +151,7 @@ func (st *states) fields(parts []sketch.Item, lastChange func(path string) chang
 		}
 	}
 	if len(parts) > len(ranked) {
-		fields = append(fields, Field{Name: moreFields, Value: prose.Count(len(parts)-len(ranked), "more field")})
+		fields = append(fields, Field{Name: "and", Value: prose.Count(len(parts)-len(ranked), "more field")})
 	}
 	return fields
 }

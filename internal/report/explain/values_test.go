@@ -363,17 +363,17 @@ func TestStoryOfVeryLongStepsIsCut(t *testing.T) {
 	expectParts(t, got, "steps cut)")
 }
 
-func TestCopiesThatChangeTogetherAreNamedOnce(t *testing.T) {
+func TestLongStoryNamesAStructOnceAndLeavesOutStatistics(t *testing.T) {
 	type engine struct {
-		Term, SavedTerm, Commit int
-		CallStats               struct{ Reads int }
+		Term, Commit int
+		CallStats    struct{ Reads int }
 	}
 	got := changing(t, func() *engine { return new(engine) }, 90, func(e *engine, _, step int) {
-		e.Term, e.SavedTerm, e.Commit = step, step, step/2
+		e.Term, e.Commit = step, step/2
 		e.CallStats.Reads++
 	})
-	expectParts(t, got, "only the first: Library.Term = Library.SavedTerm.", "Library{Term 7 → 8, Commit 3 → 4}", "changes of statistics")
-	expectNoParts(t, got, "SavedTerm 7", "Reads 7")
+	expectParts(t, got, "Library{Term 7 → 8, Commit 3 → 4}", "changes of statistics")
+	expectNoParts(t, got, "Reads 7")
 }
 
 // A summarized node hides its fields, and has a status in their place.
