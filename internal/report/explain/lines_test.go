@@ -393,3 +393,27 @@ func TestUnplannedFaults(t *testing.T) {
 		t.Errorf("faults injected by the scenario: %q", got)
 	}
 }
+
+func TestLongProofKeepsTheOperationThatItsReasonNames(t *testing.T) {
+	const appends = 20
+	got := report(t, nil, func(w *sim.World) runner.Setup {
+		w.Go("client 1", func(p *sim.Process) {
+			withoutFirst := ""
+			for i := range appends {
+				value := string(rune('a' + i))
+				p.Invoke(history.Input{F: history.Append, Value: value}).OK(history.Output{})
+				p.Sleep(time.Millisecond)
+				if i > 0 {
+					withoutFirst += value
+				}
+			}
+			p.Invoke(history.Input{}).OK(history.Output{Value: withoutFirst, Found: true})
+		})
+		kv, _ := models.Find("kv")
+		return runner.Setup{Check: func() (checkers.Verdict, []checkers.Violation) {
+			result := checkers.Linearizable(t.Context(), w.History(), kv, 0)
+			return result.Verdict, result.Violations()
+		}}
+	})
+	expectParts(t, got, "earlier operations)", `client 1: append "a"  (called in step 1,`, `client 1: append "t"  (called in step 20,`)
+}
