@@ -63,7 +63,7 @@ func identityOfTask(t *steps.Task) string {
 
 // foldTasks returns the tasks that are no mere repetitions, and counts the others. The same request means something
 // else after a crash or a write, so those begin anew.
-func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.Task) {
+func (s *Shown) foldTasks(service *steps.Service, focus *Focus, beats map[*steps.Action]bool) (kept []*steps.Task) {
 	tasks, raced := service.Tasks, racing(service.Actions)
 	futile := futileAttempts(tasks, focus)
 	identities, total := make([]string, len(tasks)), make(map[string]int)
@@ -75,6 +75,13 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 		if futile[t] && total[identities[i]] < longSeries { // otherwise it folds as it is
 			identities[i] = shapeOf(t.Head)
 			total[identities[i]]++
+		}
+	}
+	for identity, series := range seriesOfHeartbeats(tasks, focus, beats) {
+		if len(series) >= longSeries {
+			for _, i := range series[:len(series)-1] { // the last one shows how far the numbers have come
+				identities[i], total[identity] = identity, len(series)
+			}
 		}
 	}
 	sinceWrite, sinceCrash := make(map[string]*steps.Task), make(map[string]*steps.Task)
@@ -106,6 +113,28 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus) (kept []*steps.T
 		kept = append(kept, t)
 	}
 	return kept
+}
+
+// number matches one that is no part of a name.
+var number = regexp.MustCompile(`\b\d+\b`)
+
+func withoutNumbers(text string) string { return number.ReplaceAllString(text, "#") }
+
+// seriesOfHeartbeats returns the indexes of the tasks that have nothing but successful heartbeats, by all but their numbers.
+func seriesOfHeartbeats(tasks []*steps.Task, focus *Focus, beats map[*steps.Action]bool) map[string][]int {
+	isNews := func(a *steps.Action) bool { return !beats[a] || a.Troubled() || focus.Mentions(a.Content()) }
+	series := make(map[string][]int)
+	for i, t := range tasks {
+		if slices.ContainsFunc(t.Actions, isNews) {
+			continue
+		}
+		identity := ""
+		for _, a := range t.Actions {
+			identity += fmt.Sprintln(a.Node, a.Peer, withoutNumbers(a.Content()))
+		}
+		series[identity] = append(series[identity], i)
+	}
+	return series
 }
 
 // futileAttempts returns the middle of each long series of attempts that a node makes in vain, also of several servers in

@@ -30,8 +30,9 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 	s := &Shown{
 		Tasks: make(map[*steps.Task]Repeat), Repeats: make(map[*steps.Action]Repeat), ToldBy: make(map[*steps.Task]*steps.Task),
 	}
+	beats := heartbeats(failing.Actions)
 	distinct := make(map[*steps.Action]bool)
-	for _, t := range s.foldTasks(failing, focus) {
+	for _, t := range s.foldTasks(failing, focus, beats) {
 		for _, a := range s.foldActions(t) {
 			distinct[a] = true
 		}
@@ -41,7 +42,7 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 	if focus.Load {
 		candidates = slices.DeleteFunc(candidates, func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
 	}
-	chosen := chooseActions(candidates, weigh(candidates, focus, passing))
+	chosen := chooseActions(candidates, weigh(candidates, focus, passing, beats))
 	for _, a := range actions {
 		ends := a.Kind == steps.Answers || a.Kind == steps.Returns // the line of its head tells it too
 		switch {

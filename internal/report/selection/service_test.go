@@ -145,3 +145,22 @@ func TestVotesAreShownBeforeHeartbeats(t *testing.T) {
 		}
 	}
 }
+
+func TestHeartbeatsFoldAlthoughTheirNumbersDiffer(t *testing.T) {
+	var m madeService
+	for i := range 40 {
+		task := m.request("POST /beat")
+		task.OfClient = false
+		call := task.Head.Exchange
+		call.Asked.Body, call.Said.Body = fmt.Sprint("round=", 5000+i), fmt.Sprint("ok=", i != 10)
+	}
+	shown := Service(&m.Service, &Focus{Subject: "5020"}, nil)
+	var got []string
+	for _, a := range shown.Actions {
+		got = append(got, fmt.Sprint(a.Exchange.Asked.Body, " ", max(shown.Tasks[a.Task].Times, 1)))
+	}
+	want := []string{"round=5000 37", "round=5010 1", "round=5020 1", "round=5039 1"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -18,14 +18,13 @@ const (
 	decisive = 16
 )
 
-// weigh returns how likely each action is to matter.
-func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[*steps.Action]int {
+// weigh returns how likely each action is to matter. Beats is the result of [heartbeats].
+func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service, beats map[*steps.Action]bool) map[*steps.Action]int {
 	weights := make(map[*steps.Action]int)
 	usual := usualShapes(passing)
 	relevance := relevanceOf(actions, focus)
 	seen := make(map[string]int)
 	intact := intactRedis(actions)
-	rare := rareCalls(actions)
 	harmed := slices.ContainsFunc(actions, harmsFiles)
 	for _, a := range actions {
 		shape := shapeOf(a)
@@ -48,7 +47,8 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
 		add(freesLocks(a), decisive)
-		add(rare[a], strong)
+		isHeartbeat, betweenServers := beats[a]
+		add(betweenServers && !isHeartbeat && a.Exchange.Protocol == "net/rpc", strong)
 		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
@@ -64,24 +64,24 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service) map[
 	return weights
 }
 
-// rareCalls returns the calls of net/rpc that a server has received from another, unless their method is the most common one.
-// That is the heartbeat, and the others are votes, snapshots and the like.
-func rareCalls(actions []*steps.Action) map[*steps.Action]bool {
-	calls, most := make(map[string][]*steps.Action), 0
+// heartbeats returns the requests that servers have received from each other, and whether each is of the most common kind.
+// The others are votes, snapshots and the like.
+func heartbeats(actions []*steps.Action) map[*steps.Action]bool {
+	byTitle, most := make(map[string][]*steps.Action), 0
 	for _, a := range actions {
-		if a.Kind == steps.Asks && a.Exchange.Protocol == "net/rpc" && a.Exchange.Received && !a.Task.OfClient {
-			method := a.Exchange.Asked.Title
-			calls[method] = append(calls[method], a)
-			most = max(most, len(calls[method]))
+		if a.Kind == steps.Asks && a.Exchange.Received && !a.Task.OfClient {
+			title := withoutNumbers(a.Exchange.Asked.Title)
+			byTitle[title] = append(byTitle[title], a)
+			most = max(most, len(byTitle[title]))
 		}
 	}
-	rare := make(map[*steps.Action]bool)
-	for _, ofMethod := range calls {
-		for _, a := range ofMethod {
-			rare[a] = len(ofMethod) < most
+	isHeartbeat := make(map[*steps.Action]bool)
+	for _, alike := range byTitle {
+		for _, a := range alike {
+			isHeartbeat[a] = len(alike) == most
 		}
 	}
-	return rare
+	return isHeartbeat
 }
 
 func isRoutine(a *steps.Action) bool {
