@@ -89,10 +89,11 @@ func groupBlocked(all []child.Goroutine) (groups []*blockedGroup) {
 			holding[h.Number] = true
 		}
 	}
+	ofConnections := connectionFunctions(all)
 	byText := make(map[string]*blockedGroup)
 	for _, g := range all {
 		_, level := waitOf(&g)
-		if handlesRequest(&g) {
+		if handlesRequest(&g) || level == waitsForGoroutine && servesConnection(&g, ofConnections) {
 			level = min(level, owesAnswer)
 		}
 		if holding[g.Number] {
@@ -126,6 +127,31 @@ var handlers = []string{
 
 func handlesRequest(g *child.Goroutine) bool {
 	return slices.ContainsFunc(handlers, func(name string) bool { return hasFunction(g.Stack, name) })
+}
+
+// connectionFunctions returns the user's functions that accept connections of TCP, and those with which a goroutine begins
+// that reads one.
+func connectionFunctions(all []child.Goroutine) (names []string) {
+	for _, g := range all {
+		users, _ := framesByOwner(g.Stack, callstack.Library(g.Stack))
+		switch {
+		case len(users) == 0, hasFunction(g.Stack, "net/http.(*Server).Serve"): // whose handlers are known
+		case hasFunction(g.Stack, "net.(*TCPListener).Accept"):
+			names = append(names, users[0].Function)
+		case hasFunction(g.Stack, "net.(*conn).Read"):
+			names = append(names, users[len(users)-1].Function)
+		}
+	}
+	return names
+}
+
+// servesConnection reports whether a goroutine has begun in one of these functions, or in a literal inside one. A server with
+// its own protocol has no other sign of a handler.
+func servesConnection(g *child.Goroutine, functions []string) bool {
+	users, _ := framesByOwner(g.Stack, callstack.Library(g.Stack))
+	return len(users) > 0 && slices.ContainsFunc(functions, func(name string) bool {
+		return strings.HasPrefix(users[len(users)-1].Function+".", name+".")
+	})
 }
 
 func hasFunction(stack []runtime.Frame, name string) bool {

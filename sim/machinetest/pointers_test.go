@@ -3,6 +3,7 @@
 package machinetest
 
 import (
+	"net"
 	"net/http"
 	"regexp"
 	"sync"
@@ -91,4 +92,28 @@ func (s *twoPauses) Choose(topic *choice.Topic, index, _ uint64) uint64 {
 	}
 	s.chosen = append(s.chosen, choice.Override{Key: choice.Key{Domain: topic.Domain, Subject: topic.Subject, Index: index}, Value: 1})
 	return 1
+}
+
+func TestStallLeadsWithTheHandlerOfARawConnection(t *testing.T) {
+	report := stuckReport(t, scenarios.Setup{}, func(w *sim.World) {
+		w.Machine("idle", func() { <-make(chan int) })
+		w.Machine("silent", func() {
+			listener, _ := net.Listen("tcp", ":7000")
+			for {
+				conn, _ := listener.Accept()
+				go func() {
+					defer conn.Close()
+					<-make(chan int)
+				}()
+			}
+		})
+		w.Machine("asker", func() {
+			time.Sleep(time.Second)
+			conn, _ := net.Dial("tcp", "silent:7000")
+			conn.Read(make([]byte, 1))
+		})
+	})
+	if !regexp.MustCompile(`(?s)of silent:\n1 goroutine waits to receive.*of idle:`).MatchString(report) {
+		t.Errorf("want the handler before the idle server:\n%s", report)
+	}
 }
