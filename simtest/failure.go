@@ -77,7 +77,7 @@ func explained(r recorded) string {
 
 // fitted cuts a long violation, unless the test is verbose, as the command that repeats a failure is.
 func fitted(violation string) string {
-	short := prose.Abridge(violation, maxViolationLines)
+	short := prose.Abridge(violation, maxViolationLines+1) // so that a proof with twelve operations stays whole
 	if short == violation || testing.Verbose() {
 		return violation
 	}
