@@ -3,8 +3,6 @@ package export
 import (
 	"slices"
 	"strings"
-
-	"seedbed.example/internal/base/prose"
 )
 
 // GitHub drops the whole summary of a step if it has more than 1 MiB. Many tests append to it, and none knows what will
@@ -36,7 +34,7 @@ func (s *Summary) After(size int64, contents func() string) string {
 		return whole
 	}
 	brief := s.brief().Markdown()
-	if size+int64(len(brief)) <= roomForBrief {
+	if len(brief) <= largestSection && size+int64(len(brief)) <= roomForBrief {
 		return brief
 	}
 	if strings.Contains(contents(), note) {
@@ -45,34 +43,13 @@ func (s *Summary) After(size int64, contents func() string) string {
 	return note
 }
 
-// brief returns the summary without its reports, and with only the beginning of all else that may be long.
+// brief returns the summary without its reports.
 func (s *Summary) brief() *Summary {
-	const mostItems, longestCommand = 10, 2000
-	b := &Summary{Test: beginning(s.Test), Verdict: beginning(s.Verdict)}
-	for _, text := range s.Notes[:min(len(s.Notes), mostItems)] {
-		b.Notes = append(b.Notes, beginning(text))
+	const note = "This section is shortened, since GitHub shows no summary of more than 1 MiB. The log has the rest."
+	b := &Summary{Test: s.Test, Verdict: s.Verdict, Notes: slices.Concat([]string{note}, s.Notes), Errors: s.Errors}
+	for _, f := range s.Failures {
+		f.Report = ""
+		b.Failures = append(b.Failures, f)
 	}
-	for _, text := range s.Errors[:min(len(s.Errors), mostItems)] {
-		b.Errors = append(b.Errors, beginning(text))
-	}
-	for _, f := range s.Failures[:min(len(s.Failures), mostItems)] {
-		if len(f.Command) > longestCommand { // a part of a command would do something else
-			f.Command = "# the command is in the log"
-		}
-		b.Failures = append(b.Failures, SummedFailure{Violation: beginning(f.Violation), Runs: beginning(f.Runs), Command: f.Command})
-	}
-	note := "This section is shortened, since GitHub shows no summary of more than 1 MiB. The log has the rest"
-	if len(s.Failures) > mostItems {
-		note += ", with " + prose.Count(len(s.Failures)-mostItems, "more failure")
-	}
-	b.Notes = slices.Insert(b.Notes, 0, note+".")
 	return b
-}
-
-func beginning(text string) string {
-	const longest = 500
-	if len(text) <= longest {
-		return text
-	}
-	return strings.ToValidUTF8(text[:longest], "") + "…"
 }
