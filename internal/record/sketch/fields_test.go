@@ -78,7 +78,7 @@ func TestStateHasWhatANodeHolds(t *testing.T) {
 		{holding(new(sync.Mutex)), "{}"},
 		{holding(log.Default()), "{}"},
 		{holding(make(chan int)), "{}"},
-		{holding(loop), "{v:[ring[#1]] ring:{#1:{next:ring[#1]}}}"},
+		{holding(loop), "{v:ring[#1] ring:{#1:{next:ring[#1]}}}"},
 		{loop, "{next:n1}"},
 		{&chain{n: 1}, "{n:1}"},
 		{&struct{ *embedded }{&embedded{3}}, "{term:3}"},

@@ -49,46 +49,12 @@ func isLinked(t reflect.Type) bool {
 	return t.Name() != "" && !isProtobuf(t) && leadsBack(t, 0)
 }
 
-// refer returns what stands for a pointer to a linked object. The head of a list stands for all its elements, since nothing
-// else would show their order.
+// refer returns what stands for a pointer to a linked object.
 func (r *reader) refer(v reflect.Value, at place, old *Value) *Value {
 	if at.secret {
 		return stringValue("secret", at, old)
 	}
-	next, previous := linkNamed(v, "next", "right"), linkNamed(v, "prev", "previous", "left")
-	isHead := next.IsValid() && (!previous.IsValid() || previous.IsNil()) && !at.inner
-	// Left and right are the neighbors in a list if they lead back, and otherwise the children in a tree.
-	isTree := isHead && linkNamed(v, "left").IsValid() && (next.IsNil() || !linkNamed(next, "left").Equal(v))
-	if !isHead || isTree {
-		return word(r.pathOf(v), old)
-	}
-
-	start := len(r.items)
-	seen := make(map[pointer]bool)
-	for ; !v.IsNil() && !seen[pointerOf(v)]; v = linkNamed(v, "next", "right") {
-		if r.left <= 0 {
-			r.items = r.items[:start]
-			r.skip()
-			return word(notRead, old)
-		}
-		r.spend(1)
-		seen[pointerOf(v)] = true
-		element := word(r.pathOf(v), old.at(len(r.items)-start))
-		r.items = append(r.items, Item{Value: element})
-	}
-	return r.finish(start, Value{kind: listKind}, old)
-}
-
-// linkNamed returns the field of a linked object that has one of some names and points to its type, or the zero Value.
-func linkNamed(v reflect.Value, names ...string) reflect.Value {
-	t := v.Type().Elem()
-	for i := range t.NumField() {
-		field := v.Elem().Field(i)
-		if field.Type() == v.Type() && slices.Contains(names, strings.ToLower(t.Field(i).Name)) {
-			return exported(field)
-		}
-	}
-	return reflect.Value{}
+	return word(r.pathOf(v), old)
 }
 
 // pathOf returns the place of a linked object in its table, and has it read later if it is new.
@@ -168,7 +134,7 @@ func (r *reader) withTables(state, old *Value) *Value {
 	for ; next < len(r.pending) && r.left > 0; next++ {
 		v := r.pending[next]
 		t, o := r.tableOf(v), r.objects[pointerOf(v)]
-		at := place{depth: 1, state: true, inner: true, object: o.id}
+		at := place{depth: 1, state: true, object: o.id}
 		value := r.read(v.Elem(), at, old.Field(t.info.name).entry(o.key))
 		t.entries = append(t.entries, Item{o.key, cmp.Or(value, opaque)})
 	}

@@ -67,7 +67,6 @@ type place struct {
 	dynamic bool   // directly in an interface, so that its type is news
 	object  uint32 // see [Value.object]
 	state   bool   // in the state of a node, which has tables for its linked objects
-	inner   bool   // in a collection or a linked object
 }
 
 func (p place) below(secret bool) place {
@@ -250,7 +249,6 @@ func (r *reader) readList(v reflect.Value, at place, old *Value) *Value {
 	if v.Type().Elem() == reflect.TypeFor[byte]() {
 		return r.readBytes(addressable(v).Bytes(), at, old)
 	}
-	at.inner = true
 	unread := 0
 	if !r.affords(v) {
 		unread = v.Len() - listEnd
@@ -298,7 +296,6 @@ func (r *reader) readMap(v reflect.Value, o *object, at place, old *Value) *Valu
 	if len(entries) < v.Len() {
 		return r.finish(start, Value{kind: mapKind, unread: v.Len()}, old)
 	}
-	at.inner = true
 	for i, e := range entries {
 		element := r.read(e.element, at.below(e.secret), old.entryNear(i, e.text))
 		r.items = append(r.items, Item{e.text, cmp.Or(element, opaque)})

@@ -159,7 +159,7 @@ func TestObjectWithSeveralPointersChangesOnce(t *testing.T) {
 	}
 }
 
-func TestLinkedObjectsAreNamedAndKeepTheirOrder(t *testing.T) {
+func TestLinkedObjectsAreNamed(t *testing.T) {
 	type item struct {
 		ID          struct{ Client, Clock int }
 		Left, Right *item
@@ -174,13 +174,13 @@ func TestLinkedObjectsAreNamedAndKeepTheirOrder(t *testing.T) {
 		}
 		text.Start = added
 	})
-	expectParts(t, got, "item[1,29].Left nil → item[1,30]", `Right:item[1,29] Letter:"e"}`, "[item[1,30] item[1,29] item[1,28]")
+	expectParts(t, got, "item[1,29].Left nil → item[1,30]", `Right:item[1,29] Letter:"e"}`, "Start item[1,29] → item[1,30]")
 	if len(got) > 60*350 {
 		t.Errorf("60 insertions take %d bytes:\n%s", len(got), got)
 	}
 }
 
-func TestTreeIsNoList(t *testing.T) {
+func TestRootOfATreeIsNamedLikeItsChildren(t *testing.T) {
 	type tree struct {
 		Key         int
 		Left, Right *tree
