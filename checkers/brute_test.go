@@ -349,7 +349,7 @@ func TestMinimizedOperationsAreAllNeeded(t *testing.T) {
 			return Holds
 		}
 		m := newMinimizer(t.Context(), model, 1)
-		few, at, _ := m.firstFailure(*f)
+		few, at := m.bisect(*f)
 		kept := m.reduce(few, at)
 		if linearizable(fromPorcupine(kept), model.ID) {
 			t.Fatalf("%v is linearizable\n%s", kept, show(h))

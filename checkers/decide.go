@@ -139,7 +139,7 @@ func (s *search) decideByReads(operations []porcupine.Operation, steps int) (fai
 		few := onlyRelated(begun, at)
 		found := s.check(few, stepsPerRead*len(few))
 		if found.result == porcupine.Illegal {
-			return failure{operations, at - 1, found.steps}, porcupine.Illegal
+			return failure{few, at - 1, found.steps}, porcupine.Illegal
 		}
 		left -= found.steps + len(few) // each question costs something
 	}

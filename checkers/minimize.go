@@ -41,12 +41,8 @@ func (f failure) hardness() int {
 
 // minimize returns a counterexample for a failure; all is the whole history.
 func minimize(ctx context.Context, model models.Model, f failure, all []history.Operation) *Counterexample {
+	kept, at := newMinimizer(ctx, model, f.hardness()).bisect(f)
 	m := newMinimizer(ctx, model, 1)
-	kept, at, found := m.firstFailure(f)
-	if !found {
-		kept, at = newMinimizer(ctx, model, f.hardness()).bisect(f)
-		m = newMinimizer(ctx, model, 1)
-	}
 	kept = m.reduce(kept, at)
 
 	// So far an undecided question has counted as one without a failure, so the answer at that time may be innocent.
@@ -92,23 +88,8 @@ func (m *minimizer) fails(operations []porcupine.Operation) bool {
 	return m.ask(operations) == porcupine.Illegal
 }
 
-// firstFailure finds the first return after which the history is not
-// linearizable, and operations up to there that are not. It reports false if
-// that takes too many steps.
-func (m *minimizer) firstFailure(f failure) (operations []porcupine.Operation, at int64, found bool) {
-	for _, at := range returns(f.operations) {
-		if at <= f.prefix || m.left <= 0 {
-			continue
-		}
-		if few, found := m.withFewReads(until(f.operations, at), at); found {
-			return few, at, true
-		}
-	}
-	return nil, 0, false
-}
-
-// bisect is [minimizer.firstFailure] with few questions, which have all reads. It returns the earliest failure that it
-// could show, which is the whole one if there is no other.
+// bisect finds the first return after which the history is not linearizable, and the operations up to there. It returns
+// the earliest failure that it could show, which is the whole one if there is no other.
 func (m *minimizer) bisect(f failure) (operations []porcupine.Operation, at int64) {
 	all := returns(f.operations)
 	first, _ := slices.BinarySearch(all, f.prefix+1)
@@ -141,25 +122,6 @@ func (m *minimizer) lastNeeded(operations []porcupine.Operation) (rest []porcupi
 			return operations, at, result == porcupine.Ok
 		}
 		operations = earlier
-	}
-}
-
-// withFewReads looks for operations that are not linearizable, with as few
-// reads as possible, because these are decided faster. It tries the reads
-// related to the answer at the time at, then the latest read, and then twice as
-// many each time.
-func (m *minimizer) withFewReads(operations []porcupine.Operation, at int64) (few []porcupine.Operation, found bool) {
-	if few = onlyRelated(operations, at); m.fails(few) {
-		return m.dropUnobserved(few), true
-	}
-	for latest := 1; ; latest *= 2 {
-		early := max(len(operations)-latest, 0)
-		if few, _ = weaken(operations, 0, early, otherReads(at)); m.fails(few) {
-			return m.dropUnobserved(few), true
-		}
-		if early == 0 {
-			return nil, false
-		}
 	}
 }
 

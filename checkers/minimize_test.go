@@ -139,10 +139,6 @@ func TestHardFailureIsBlamedOnItsWrongAnswer(t *testing.T) {
 		all := h.Operations()
 		s := newSearch(unlimited(t.Context()), plainKV())
 		f, _ := s.decideAll(all, byKey(all), 1<<20)
-		_, _, found := newMinimizer(t.Context(), plainKV(), 1).firstFailure(*f)
-		if found {
-			t.Errorf("seed %d: the usual steps are enough, so this is no hard failure", seed)
-		}
 		c := minimize(t.Context(), plainKV(), *f, all)
 		if c.Unexplained.Invoked != wrong.Invoked {
 			t.Errorf("seed %d: the read of event %d is wrong, but the counterexample is: %v", seed, wrong.Invoked, c)
