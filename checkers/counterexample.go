@@ -52,7 +52,7 @@ func (m *minimizer) newCounterexample(operations []history.Operation, needed []p
 	}
 	m.dropOverwritten(c)
 	addWitnesses(c, operations)
-	c.Kind, c.Reason = explain(c, operations, func() string { return m.suspect(c, operations) })
+	c.Kind, c.Reason = explain(c, operations)
 	return c
 }
 

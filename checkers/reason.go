@@ -20,12 +20,11 @@ const (
 // its answer is impossible; operations are all on its key. Only operations of
 // registers and key-value stores have kinds. The sentence is true whatever else
 // happened, and it mentions no operation that the counterexample lacks: see [Counterexample.cite].
-// If there is no simple reason, suspect may return the end of the sentence.
-func explain(c *Counterexample, operations []history.Operation, suspect func() string) (kind, reason string) {
+func explain(c *Counterexample, operations []history.Operation) (kind, reason string) {
 	answer, client := answerOf(&c.Unexplained), fmt.Sprintf("client %d", c.Unexplained.Client)
 	kind, why := contradiction(c, operations)
 	if why == "" {
-		kind, why = "", suspect()
+		kind, why = "", impossibleSource(c, operations)
 	}
 	switch {
 	case why != "":
@@ -43,8 +42,8 @@ func contradiction(c *Counterexample, operations []history.Operation) (kind, why
 	if slices.ContainsFunc(operations, notOfStore) {
 		return "", otherDecision(c, operations)
 	}
-	value, found, ok := observedValue(&c.Unexplained)
-	if !ok {
+	value, found := shownValue(&c.Unexplained)
+	if !found && !isRead(&c.Unexplained) {
 		return "", ""
 	}
 	if found && value != "" {
@@ -100,20 +99,6 @@ func notOfStore(op history.Operation) bool {
 		return false
 	default:
 		return true
-	}
-}
-
-// observedValue returns the value that a read or a successful compare-and-swap
-// found; ok is false for other operations.
-func observedValue(op *history.Operation) (value string, found, ok bool) {
-	out := op.Output.(history.Output)
-	switch {
-	case function(op.Input) == history.CAS && out.Applied:
-		return input(op).Old, true, true
-	case function(op.Input) == history.Read:
-		return out.Value, out.Found, true
-	default:
-		return "", false, false
 	}
 }
 

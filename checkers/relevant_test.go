@@ -56,10 +56,12 @@ func TestErasedPastIsInNoProof(t *testing.T) {
 }
 
 func TestLongProofListsTheOperationThatItsReasonNames(t *testing.T) {
-	model, _ := models.Find("counter")
-	events := "1 add x 100\n1 fail\n" + strings.Repeat("1 add x 1\n1 ok\n", 20) + "2 read x\n2 ok 120"
-	got := Linearizable(t.Context(), script(t, events), model, 0).Counterexample.String()
-	if !strings.Contains(got, "add of 100 had taken effect") || !strings.Contains(got, "100 -> failed  [0s, 1ms]") {
+	h := script(t, "1 write x 7\n1 fail\n"+strings.Repeat("1 write x 1\n1 ok\n", 20)+"2 read x\n2 ok 7")
+	all := h.Operations()
+	c := &Counterexample{Operations: all, Unexplained: all[len(all)-1]}
+	c.Kind, c.Reason = explain(c, all)
+	got := c.String()
+	if !strings.Contains(got, `write of "7" had failed`) || !strings.Contains(got, `"7" -> failed  [0s, 1ms]`) {
 		t.Error(got)
 	}
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/anishathalye/porcupine"
-
 	"seedbed.example/sim/history"
 )
 
@@ -109,49 +107,4 @@ func impossibleSource(c *Counterexample, operations []history.Operation) string 
 		return ""
 	}
 	return fmt.Sprintf(format, c.cite(source))
-}
-
-// suspect returns the end of a sentence that names an operation which would explain a counterexample if it had taken
-// effect, or "". A sum or a list has no single source, so the latest operations without effect are tried.
-func (m *minimizer) suspect(c *Counterexample, operations []history.Operation) string {
-	why := impossibleSource(c, operations)
-	if why != "" {
-		return why
-	}
-	const mostTries, steps = 20, 10_000
-	// Whatever an operation had done before the last overwrite began, the answer would not show it.
-	overwritten := uint64(0)
-	for i := range operations {
-		op := &operations[i]
-		if (overwrites(op) || acknowledged(op) && mayReplace(op)) && op.Returned < c.Unexplained.Invoked {
-			overwritten = op.Invoked
-		}
-	}
-	tries := 0
-	for i := len(operations) - 1; i >= 0 && tries < mostTries && !m.expired(); i-- {
-		op := &operations[i]
-		outcome := "had failed"
-		switch {
-		case op.Invoked > c.Unexplained.Returned, op.Invoked == c.Unexplained.Invoked, function(op.Input) == history.Read:
-			continue
-		case op.Returned < overwritten:
-			continue
-		case op.Outcome == history.OK && refused(op.Input, op.Output):
-			outcome = "was refused"
-		case op.Outcome != history.Failed:
-			continue
-		}
-		tries++
-		question := []porcupine.Operation{withUnknownOutcome(new(converted(op)))}
-		for j := range c.Operations {
-			if c.Operations[j].Invoked != op.Invoked {
-				question = append(question, converted(&c.Operations[j]))
-			}
-		}
-		slices.SortFunc(question, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
-		if m.check(question, steps).result == porcupine.Ok {
-			return fmt.Sprintf(", as if %s had taken effect, which %s", c.cite(op), outcome)
-		}
-	}
-	return ""
 }

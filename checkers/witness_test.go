@@ -23,8 +23,6 @@ func TestProofShowsBothSidesOfTheConflict(t *testing.T) {
 		{"register", "2 read x; 2 ok b; 1 write x b; 1 ok", `before client 1's write of "b" began`, 2},
 		{"queue", "1 enqueue x a; 1 fail; 2 dequeue x; 2 ok a", `client 1's enqueue of "a" had failed`, 2},
 		{"queue", "2 dequeue x; 2 ok a; 1 enqueue x a; 1 ok", `before client 1's enqueue of "a" began`, 2},
-		{"counter", "1 add x 1; 1 ok; 1 add x 2; 1 fail; 2 read x; 2 ok 3", `as if client 1's add of 2 had taken effect, which had failed`, 3},
-		{"bank", "1 deposit x 5 a; 2 transfer x 2 a b; 2 ok refused; 1 ok; 3 read x; 3 ok a=3 b=2", `to "b" had taken effect, which was refused`, 3},
 	} {
 		model, _ := models.Find(c.model)
 		proof := Linearizable(t.Context(), script(t, strings.ReplaceAll(c.events, ";", "\n")), model, 0).Counterexample
