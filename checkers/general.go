@@ -38,19 +38,12 @@ func checkGenerally(ctx context.Context, a *allowance, h *history.History, model
 	return result
 }
 
-// withOutcomes converts operations as [converted] does, but keeps all that may have
-// taken effect, and marks unknown outcomes as [models.New] describes.
-func withOutcomes(operations []history.Operation) []porcupine.Operation {
-	var converted []porcupine.Operation
+// withOutcomes converts all operations that may have taken effect.
+func withOutcomes(operations []history.Operation) (all []porcupine.Operation) {
 	for i := range operations {
-		op := &operations[i]
-		c := porcupine.Operation{ClientId: op.Client, Input: op.Input, Output: history.Unknown, Call: int64(op.Invoked), Return: never}
-		if op.Outcome == history.OK {
-			c.Output, c.Return = op.Output, int64(op.Returned)
-		}
-		if op.Outcome != history.Failed {
-			converted = append(converted, c)
+		if op := &operations[i]; op.Outcome != history.Failed {
+			all = append(all, converted(op))
 		}
 	}
-	return converted
+	return all
 }

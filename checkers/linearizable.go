@@ -123,30 +123,19 @@ func (s *search) decideAll(
 }
 
 // byKey returns for each key the indexes of its operations that matter, with the keys in the order of their first use.
-func byKey(operations []history.Operation) [][]int32 {
-	var sizes []int
-	numbers, numberOf := make(map[string]int32), make([]int32, len(operations))
+func byKey(operations []history.Operation) (keys [][]int32) {
+	numbers := make(map[string]int)
 	for i := range operations {
-		if numberOf[i] = none; !matters(&operations[i]) {
+		if !matters(&operations[i]) {
 			continue
 		}
 		key := input(&operations[i]).Key
 		number, known := numbers[key]
 		if !known {
-			number = int32(len(sizes))
-			numbers[key], sizes = number, append(sizes, 0)
+			number = len(keys)
+			numbers[key], keys = number, append(keys, nil)
 		}
-		numberOf[i] = number
-		sizes[number]++
-	}
-	all, keys := make([]int32, len(operations)), make([][]int32, len(sizes))
-	for number, size := range sizes {
-		keys[number], all = all[:0:size], all[size:]
-	}
-	for i, number := range numberOf {
-		if number != none {
-			keys[number] = append(keys[number], int32(i))
-		}
+		keys[number] = append(keys[number], int32(i))
 	}
 	return keys
 }

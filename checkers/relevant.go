@@ -55,12 +55,8 @@ func (m *minimizer) dropOverwritten(c *Counterexample) {
 			continue
 		}
 		rest := slices.DeleteFunc(slices.Clone(c.Operations), isOver)
-		var question []porcupine.Operation
-		for i := range rest {
-			question = append(question, converted(&rest[i]))
-		}
 		at := int64(c.Unexplained.Returned)
-		question = until(question, at)
+		question := until(withOutcomes(rest), at)
 
 		// The violation may be that an operation of unknown outcome would have to take effect both before and after.
 		if len(rest) < len(c.Operations) && m.fails(question) {

@@ -221,11 +221,11 @@ func matters(op *history.Operation) bool {
 	return op.Outcome == history.OK || op.Outcome != history.Failed && function(op.Input) != history.Read
 }
 
-// converted converts an operation that matters. Times are the positions of events in the
+// converted converts an operation that has not failed. Times are the positions of events in the
 // history, because virtual times can be equal. Operations of unknown outcome never
-// return: they may take effect at any time after their call.
+// return: they may take effect at any time after their call. Their output is as [models.New] describes.
 func converted(op *history.Operation) porcupine.Operation {
-	c := porcupine.Operation{ClientId: op.Client, Input: op.Input, Call: int64(op.Invoked), Return: never}
+	c := porcupine.Operation{ClientId: op.Client, Input: op.Input, Output: history.Unknown, Call: int64(op.Invoked), Return: never}
 	if op.Outcome == history.OK {
 		c.Output, c.Return = op.Output, int64(op.Returned)
 	}
