@@ -33,6 +33,7 @@ type Counterexample struct {
 
 	describe func(input, output any) string // nil for [models.Describe]
 	cited    uint64                         // the call of the other operation that Reason names, or 0
+	settled  uint64                         // a long counterexample only counts the operations that were answered before this event
 }
 
 // newCounterexample returns the counterexample that consists of the needed
@@ -107,15 +108,18 @@ func (c *Counterexample) String() string {
 	return c.Reason + c.Lines()
 }
 
+// mostLines is how many operations of a counterexample are printed.
+const mostLines = 12
+
 // Lines returns the operations and the confirmation, each after a line break.
 func (c *Counterexample) Lines() string {
 	var b strings.Builder
-	const shown = 12
 	var last []history.Operation
 	hidden := 0
 	for _, op := range c.Operations {
 		isNamed := op.Invoked == c.cited || op.Invoked == c.Unexplained.Invoked
-		if len(c.Operations)-hidden > shown && !isNamed {
+		isSettled := len(c.Operations) > mostLines && op.Outcome == history.OK && op.Returned < c.settled
+		if (isSettled || len(c.Operations)-hidden > mostLines) && !isNamed {
 			hidden++
 		} else {
 			last = append(last, op)

@@ -144,6 +144,27 @@ func TestCounterexampleForAnOwnModelIsShort(t *testing.T) {
 	}
 }
 
+// Somebody always waits for this lock, so no few operations prove that two hold it in the end.
+func TestLongProofPrintsOnlyTheOperationsAroundItsAnswer(t *testing.T) {
+	mutex, _ := models.Find("mutex")
+	h := new(history.History)
+	acquire := func(client int) history.ID { return h.Invoke(client, 0, history.Input{F: history.Acquire}) }
+	answer := func(id history.ID) { h.Return(id, 0, history.OK, history.Output{}) }
+	answer(acquire(0))
+	waiting := acquire(1)
+	for turn := range 20 {
+		next := acquire((turn + 2) % 4)
+		answer(h.Invoke(turn%4, 0, history.Input{F: history.Release}))
+		answer(waiting)
+		waiting = next
+	}
+	answer(waiting)
+	got := Linearizable(t.Context(), h, mutex, 0).Counterexample.Lines()
+	if !strings.Contains(got, "(39 earlier operations)") || strings.Count(got, "client") != 3 {
+		t.Errorf("want a count and the last three operations, got%s", got)
+	}
+}
+
 // A model can have operations on several keys in one part. Then the violation is not about a key.
 func TestCounterexampleNamesAKeyOnlyIfAllOperationsAreOnIt(t *testing.T) {
 	never := models.New("never", porcupine.Model{
