@@ -109,7 +109,7 @@ func ExampleMeasureStaleness() {
 		fmt.Println(v.Message)
 	}
 	// Output:
-	// 2 of 2 reads are stale (time behind: median 4.5ms, maximum 6ms; versions behind: median 1, maximum 1)
+	// 2 of 2 reads are stale, by at most 6ms
 	// client 1 read "a", 6ms and 1 version out of date; the limit is 5ms
 	//   client 1: write "a"  [0s, 1ms]
 	//   client 1: write "b"  [2ms, 3ms]

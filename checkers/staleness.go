@@ -9,7 +9,6 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/base/stats"
 	"seedbed.example/sim/history"
 )
 
@@ -17,25 +16,20 @@ import (
 // verdict: [Staleness.OlderThan] and [Staleness.FurtherThan] compare it with a
 // limit.
 type Staleness struct {
-	Reads int         // reads that returned a known version
-	Stale []StaleRead // those that are behind, in the order of their calls
-	// The maximum and the median of all Reads. Reads that are not stale count
-	// as 0.
-	MaxBehind, MedianBehind time.Duration
-	MaxVersions             int
-	MedianVersions          float64
+	Reads     int                 // reads that returned a known version
+	Stale     []history.Operation // those that are behind, in the order of their calls
+	MaxBehind time.Duration       // how long the value of a read had been overwritten, at most
+
+	stale []staleRead // the same reads
 }
 
-// A StaleRead is a read of a value that had been overwritten.
-type StaleRead struct {
-	Read          history.Operation
-	OverwrittenBy history.Operation // the first newer write that was acknowledged
-	// Evidence shows that OverwrittenBy is newer than the value read: the write
-	// of that value, and the operation that first confirmed it. It is empty if
-	// the read found nothing.
-	Evidence []history.Operation
-	Behind   time.Duration // from the return of OverwrittenBy to the call of Read
-	Versions int           // newer writes that had been acknowledged before the call of Read
+// A staleRead is a read of a value that had been overwritten.
+type staleRead struct {
+	read          *history.Operation
+	overwrittenBy *history.Operation // the first newer write that was acknowledged
+	old           *version           // that was read
+	behind        time.Duration      // from the return of overwrittenBy to the call of read
+	versions      int                // newer writes that had been acknowledged before the call of read
 }
 
 // MeasureStaleness measures all reads that were answered.
@@ -55,17 +49,11 @@ func MeasureStaleness(h *history.History) Staleness {
 	for _, v := range versionsOf(h) {
 		s.measure(v)
 	}
-	if s.Reads == 0 {
-		return s
+	sorted.Func(s.stale, func(a, b staleRead) int { return cmp.Compare(a.read.Invoked, b.read.Invoked) })
+	for _, r := range s.stale {
+		s.Stale = append(s.Stale, *r.read)
+		s.MaxBehind = max(s.MaxBehind, r.behind)
 	}
-	sorted.Func(s.Stale, func(a, b StaleRead) int { return cmp.Compare(a.Read.Invoked, b.Read.Invoked) })
-	behind, versions := make([]float64, s.Reads), make([]float64, s.Reads)
-	for i, r := range s.Stale {
-		behind[i], versions[i] = float64(r.Behind), float64(r.Versions)
-	}
-	b, v := stats.Quantiles(behind, 0.5, 1), stats.Quantiles(versions, 0.5, 1)
-	s.MedianBehind, s.MaxBehind = time.Duration(b[0]), time.Duration(b[1])
-	s.MedianVersions, s.MaxVersions = v[0], int(v[1])
 	return s
 }
 
@@ -92,10 +80,8 @@ func (s *Staleness) measure(v *versioned) {
 			continue
 		}
 		by := firsts[newer]
-		s.Stale = append(s.Stale, StaleRead{
-			Read: *read, OverwrittenBy: *by, Evidence: inCallOrder(old.write, old.by),
-			Behind: read.Call - by.Return, Versions: returned.countFrom(newer),
-		})
+		r := staleRead{read: read, overwrittenBy: by, old: old, behind: read.Call - by.Return, versions: returned.countFrom(newer)}
+		s.stale = append(s.stale, r)
 	}
 }
 
@@ -153,40 +139,35 @@ func (r *returnCounter) countFrom(index int) int {
 // OlderThan returns a violation of kind "too old" for each read whose value had
 // been overwritten for longer than limit.
 func (s Staleness) OlderThan(limit time.Duration) []Violation {
-	return s.beyond("too old", limit.String(), func(r *StaleRead) bool { return r.Behind > limit })
+	return s.beyond("too old", limit.String(), func(r *staleRead) bool { return r.behind > limit })
 }
 
 // FurtherThan returns a violation of kind "too far behind" for each read that
 // is more than limit versions behind.
 func (s Staleness) FurtherThan(limit int) []Violation {
 	return s.beyond("too far behind", prose.Count(limit, "version"),
-		func(r *StaleRead) bool { return r.Versions > limit })
+		func(r *staleRead) bool { return r.versions > limit })
 }
 
-func (s Staleness) beyond(kind, limit string, exceeds func(*StaleRead) bool) []Violation {
+func (s Staleness) beyond(kind, limit string, exceeds func(*staleRead) bool) []Violation {
 	var found []Violation
-	for i := range s.Stale {
-		if r := &s.Stale[i]; exceeds(r) {
+	for i := range s.stale {
+		if r := &s.stale[i]; exceeds(r) {
 			found = append(found, r.counterexample(kind, limit).violation("staleness"))
 		}
 	}
 	return found
 }
 
-func (r *StaleRead) counterexample(kind, limit string) *Counterexample {
-	needed := []*history.Operation{&r.OverwrittenBy, &r.Read}
-	for i := range r.Evidence {
-		needed = append(needed, &r.Evidence[i])
-	}
+func (r *staleRead) counterexample(kind, limit string) *Counterexample {
 	return &Counterexample{
-		Key: input(&r.Read).Key, Unexplained: r.Read, Operations: inCallOrder(needed...), Kind: kind,
-		Reason: fmt.Sprintf("%s, %v and %s out of date; the limit is %s", answerOf(&r.Read), r.Behind,
-			prose.Count(r.Versions, "version"), limit),
+		Key: input(r.read).Key, Unexplained: *r.read, Operations: inCallOrder(r.old.write, r.old.by, r.overwrittenBy, r.read), Kind: kind,
+		Reason: fmt.Sprintf("%s, %v and %s out of date; the limit is %s", answerOf(r.read), r.behind,
+			prose.Count(r.versions, "version"), limit),
 	}
 }
 
 // String summarizes the measurement in one line.
 func (s Staleness) String() string {
-	return fmt.Sprintf("%d of %d reads are stale (time behind: median %v, maximum %v; versions behind: median %g, maximum %d)",
-		len(s.Stale), s.Reads, s.MedianBehind, s.MaxBehind, s.MedianVersions, s.MaxVersions)
+	return fmt.Sprintf("%d of %d reads are stale, by at most %v", len(s.Stale), s.Reads, s.MaxBehind)
 }
