@@ -36,7 +36,7 @@ import (
 //     after another had returned.
 //
 // Kafka does not isolate the sends of transactions, so cycles through the order of offsets, such as G0, are no
-// violations. As in Jepsen, they are only counted.
+// violations.
 type Kafka struct{}
 
 // Checker implements [Property].

@@ -222,21 +222,19 @@ func TestKafkaAgreesWithBruteForce(t *testing.T) {
 }
 
 func TestKafkaFindsCycles(t *testing.T) {
-	const g0 = "transactions whose sends interleave (G0), which is allowed"
 	for _, test := range []struct {
-		events  []string // of the client with that number: its records in a call, and then in the answer
-		reason  string
-		writers int
+		events []string // of the client with that number: its records in a call, and then in the answer
+		reason string
 	}{
 		{[]string{"0 x=a", "1 y=b", "0 x=a@0, y=b@0", "1 y=b@0, x=a@0"},
-			`client 0 polled "b" from the log y, which client 1 sent`, 0},
+			`client 0 polled "b" from the log y, which client 1 sent`},
 		// Each poll overlaps with the send that it has read.
 		{[]string{"0 x=a", "1 y=b", "0 x=a@0, y=b@0", "2 z=c", "1 y=b@0, z=c@0", "2 z=c@0", "3 ", "3 x=a@0"},
-			"client 2 called after client 0 had returned", 0},
+			"client 2 called after client 0 had returned"},
 		{[]string{"0 x=a, y=a", "1 x=b, y=b", "0 x=a@0, y=a@1", "1 x=b@1, y=b@0", "2 x=c", "2 x=c@2",
-			"3 ", "3 x=a@0, x=b@1, x=c@2, y=b@0, y=a@1"}, "", 2},
+			"3 ", "3 x=a@0, x=b@1, x=c@2, y=b@0, y=a@1"}, ""},
 		// The second has sent first, and committed last.
-		{[]string{"0 x=a", "1 x=b", "0 x=a@1", "1 x=b@0, x=a@1", "2 ", "2 x=b@0, x=a@1"}, "", 0},
+		{[]string{"0 x=a", "1 x=b", "0 x=a@1", "1 x=b@0, x=a@1", "2 ", "2 x=b@0, x=a@1"}, ""},
 	} {
 		h, open := new(history.History), make(map[int]history.ID)
 		for _, event := range test.events {
@@ -253,36 +251,8 @@ func TestKafkaFindsCycles(t *testing.T) {
 			right = len(got.Violations) == 1 && got.Violations[0].Kind == "G1c" &&
 				strings.Contains(got.Violations[0].Message, test.reason)
 		}
-		if err != nil || !right || test.writers > 0 != slices.Contains(got.Counts, Count{g0, test.writers}) {
+		if err != nil || !right {
 			t.Errorf("got %+v, %v for %+v", got, err, test)
-		}
-	}
-}
-
-func TestNodesOnCyclesAreThoseThatReachThemselves(t *testing.T) {
-	for seed := range uint64(500) {
-		const n = 7
-		r, g, reaches, want := rand.New(rand.NewPCG(seed, 1)), new(graph), [n][n]bool{}, 0
-		for range n {
-			g.add()
-		}
-		for range r.IntN(14) {
-			if from, to := r.IntN(n), r.IntN(n); from != to {
-				g.link(from, to)
-				reaches[from][to] = true
-			}
-		}
-		for i := range n * n * n {
-			over, from, to := i/n/n, i/n%n, i%n
-			reaches[from][to] = reaches[from][to] || reaches[from][over] && reaches[over][to]
-		}
-		for i := range n {
-			if reaches[i][i] {
-				want++
-			}
-		}
-		if got := g.onCycles(&check{ctx: t.Context()}); got != want {
-			t.Fatalf("seed %d: got %d, want %d", seed, got, want)
 		}
 	}
 }

@@ -49,24 +49,12 @@ func (s *step) polledFrom() *operation {
 	return nil
 }
 
-// findCycles searches for the cycles that Jepsen does.
+// findCycles searches for a cycle of polls and real time.
 func (b *broker) findCycles() {
 	if !b.transactions {
 		return
 	}
 	d := &dependencies{nodes: make(map[*operation]int)}
-	for _, l := range each(b.c, b.logs) {
-		var last *operation
-		for _, s := range each(b.c, l.slots) {
-			op := sender(s, s.value)
-			d.depend(last, op)
-			last = cmp.Or(op, last)
-		}
-	}
-	if n := d.onCycles(b.c); n > 0 {
-		b.c.count("transactions whose sends interleave (G0), which is allowed", n)
-	}
-	d = &dependencies{nodes: make(map[*operation]int)}
 	for _, s := range each(b.c, b.steps) {
 		d.depend(s.polledFrom(), s.op)
 	}
