@@ -160,12 +160,7 @@ func (d *database) reportContradiction(f *finding) {
 			if w == nil || !d.hasFailed(w.by) {
 				continue
 			}
-			writer := w.by
-			d.add(anomaly{kind: abortedRead, level: ReadCommitted, transactions: []int32{f.by, writer}, reasons: []reason{
-				func(name func(int32) string) string {
-					return fmt.Sprintf("%s %s, and %s had appended %s, although it failed", name(f.by), d.answer(f), name(writer), element)
-				},
-			}})
+			d.reportElementOf(abortedRead, f, element)
 			return
 		}
 	}

@@ -163,10 +163,13 @@ func BenchmarkComponents(b *testing.B) {
 			b.Fatal(err)
 		}
 		g := d.graph()
-		all, _ := g.sorted()
+		all := make([]int32, g.nodes)
+		for node := range g.nodes {
+			all[node] = node
+		}
 		b.Run(fmt.Sprintf("sorted, %d", transactions), func(b *testing.B) {
 			for b.Loop() {
-				g.sorted()
+				g.unsortable()
 			}
 		})
 		b.Run(fmt.Sprintf("gonum, %d", transactions), func(b *testing.B) {

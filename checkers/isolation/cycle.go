@@ -75,42 +75,14 @@ func (w walk) follow(p position, e *edge) (next position, ok bool) {
 	}
 }
 
-// sorted returns the nodes in an order in which no edge leads back. Nodes that are on a cycle, or behind one, are left.
-func (g *graph) sorted() (sorted, left []int32) {
-	before := make([]int32, g.nodes) // how many edges lead to a node
-	// Only the ends of the edges are sorted here, since a copy of all of them is the largest part of the memory.
-	end, successors := g.beginnings(), make([]int32, len(g.edges))
+// unsortable returns the nodes that are on a cycle, or behind one.
+func (g *graph) unsortable() []int32 {
+	o := newOutline(int(g.nodes))
 	for i := range g.edges {
 		g.tick()
-		e := &g.edges[i]
-		before[e.to]++
-		successors[end[e.from]] = e.to
-		end[e.from]++
+		o.add(g.edges[i].from, g.edges[i].to)
 	}
-	sorted = make([]int32, 0, g.nodes)
-	for node, n := range before {
-		if n == 0 {
-			sorted = append(sorted, int32(node))
-		}
-	}
-	for i := 0; i < len(sorted); i++ {
-		g.tick()
-		begin := int32(0)
-		if sorted[i] > 0 {
-			begin = end[sorted[i]-1]
-		}
-		for _, to := range successors[begin:end[sorted[i]]] {
-			if before[to]--; before[to] == 0 {
-				sorted = append(sorted, to)
-			}
-		}
-	}
-	for node, n := range before {
-		if n > 0 {
-			left = append(left, int32(node))
-		}
-	}
-	return sorted, left
+	return o.unsortable(g.clock)
 }
 
 // A component is positions that can all be reached from each other.
@@ -257,7 +229,7 @@ func (w walk) shortestFrom(start int32, most int, reached []int32, followed *int
 
 // findCycles adds the worst cycles as anomalies. It returns, for each order, the components of the whole graph.
 func (g *graph) findCycles() (tangled [orders][]component) {
-	_, left := g.sorted()
+	left := g.unsortable()
 	for needs := int(realtimeOrder); needs >= 0 && len(left) > 0; needs-- {
 		tangled[needs] = walk{g, g2, order(needs)}.components(left)
 		left = nodes(tangled[needs])
@@ -345,7 +317,7 @@ func (w walk) report(cycle []*edge) {
 
 // cycle returns a short cycle of a class other than G-single and G-nonadjacent, or nil if there is none.
 func (g *graph) cycle(c class, needs order) []*edge {
-	_, left := g.sorted()
+	left := g.unsortable()
 	if len(left) == 0 {
 		return nil
 	}

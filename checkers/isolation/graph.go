@@ -432,21 +432,15 @@ func (g *graph) addRealTime() {
 	returnBefore(math.MaxUint64)
 }
 
-// beginnings returns where the edges of each node begin when they are sorted, and then the number of edges.
-func (g *graph) beginnings() []int32 {
-	begin := make([]int32, g.nodes+1)
-	for i := range g.edges {
-		begin[g.edges[i].from+1]++
-	}
-	for i := range g.nodes {
-		begin[i+1] += begin[i]
-	}
-	return begin
-}
-
 // sort brings the edges in the order of the nodes that they leave.
 func (g *graph) sort() {
-	g.begin = g.beginnings()
+	g.begin = make([]int32, g.nodes+1)
+	for i := range g.edges {
+		g.begin[g.edges[i].from+1]++
+	}
+	for i := range g.nodes {
+		g.begin[i+1] += g.begin[i]
+	}
 	at, sorted := slices.Clone(g.begin), make([]edge, len(g.edges))
 	for _, e := range g.edges {
 		g.tick()

@@ -43,8 +43,8 @@ func (o *outline) arrow(index int32) *arrow {
 	return &o.blocks[index/arrowsInBlock][index%arrowsInBlock]
 }
 
-// hasCycle removes the nodes that no arrow reaches until there is none, and reports whether others are left.
-func (o *outline) hasCycle(c *clock) bool {
+// unsortable removes the nodes that no arrow reaches until there is none, and returns those that are left.
+func (o *outline) unsortable(c *clock) (left []int32) {
 	var ready []int32
 	for node, n := range o.waits {
 		if n == 0 {
@@ -64,7 +64,12 @@ func (o *outline) hasCycle(c *clock) bool {
 			at = a.previous
 		}
 	}
-	return slices.ContainsFunc(o.waits, func(n int32) bool { return n > 0 })
+	for node, n := range o.waits {
+		if n > 0 {
+			left = append(left, int32(node))
+		}
+	}
+	return left
 }
 
 // isPlainlySerial reports whether the outline of the graph shows that the transactions are strict serializable.
@@ -76,5 +81,5 @@ func (d *database) isPlainlySerial() bool {
 	g := &graph{database: d, nodes: int32(len(d.transactions)), outline: newOutline(len(d.transactions))}
 	g.addDependencies()
 	g.addOrders()
-	return len(d.anomalies) == 0 && !g.outline.hasCycle(d.clock)
+	return len(d.anomalies) == 0 && len(g.outline.unsortable(d.clock)) == 0
 }

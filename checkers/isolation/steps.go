@@ -35,17 +35,11 @@ func (d *database) steps(t int32) []step {
 
 // countSteps returns how many steps of a call read, and how many write or append.
 func countSteps(call string) (reads, writes int) {
-	for i := range len(call) {
-		beginsStep := i == 0 || i > 1 && call[i-2] == ',' && call[i-1] == ' '
-		switch {
-		case !beginsStep:
-		case call[i] == 'r':
-			reads++
-		default:
-			writes++
-		}
+	reads = strings.Count(call, ", r ")
+	if strings.HasPrefix(call, "r ") {
+		reads++
 	}
-	return reads, writes
+	return reads, 1 + strings.Count(call, ", ") - reads
 }
 
 // appendSteps appends the steps in a text that the model has accepted, as [history.ParseSteps] finds them.
