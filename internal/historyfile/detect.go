@@ -120,7 +120,7 @@ func detectJSON(prefix []byte) (format Format, err error) {
 func detectEDN(prefix []byte) Format {
 	format := JepsenEDN
 	eachMap(prefix, false, func(v *value) bool {
-		f, ofJepsen := jepsenFunctions.find(v.field("f").name())
+		f, ofJepsen := jepsenFunctions[string(v.field("f").name())]
 		if (!ofJepsen || f == history.Append) && v.field("key") != absent {
 			format = PorcupineKV
 		}

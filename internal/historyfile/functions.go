@@ -48,31 +48,3 @@ func unknownFunction(name string) error {
 	last := len(names) - 1
 	return fmt.Errorf("f %s: want %s or %s", prose.Excerpt(name), strings.Join(names[:last], ", "), names[last])
 }
-
-// functionNames has the names of functions in a format, by their first bytes. That is faster than a map, since few
-// names share one.
-type functionNames [256][]namedFunction
-
-type namedFunction struct {
-	name string
-	f    history.Function
-}
-
-func newFunctionNames(all map[string]history.Function) *functionNames {
-	names := new(functionNames)
-	for name, f := range all { //seedbed:allow the order decides nothing
-		names[name[0]] = append(names[name[0]], namedFunction{name, f})
-	}
-	return names
-}
-
-func (n *functionNames) find(name []byte) (f history.Function, known bool) {
-	if len(name) > 0 {
-		for _, named := range n[name[0]] {
-			if named.name == string(name) {
-				return named.f, true
-			}
-		}
-	}
-	return 0, false
-}

@@ -68,7 +68,7 @@ func areOfAnEvent(process, typ, f []byte) bool {
 		return !bytes.Contains(process, []byte("nemesis")) && !bytes.HasSuffix(process, []byte(":type")) &&
 			!bytes.HasSuffix(process, []byte("[")) // an error about the vector [:ok :read]
 	case ofClient && isType(typ):
-		_, known := jepsenFunctions.find([]byte(letters(string(f))))
+		_, known := jepsenFunctions[letters(string(f))]
 		return known || f[0] == ':'
 	default:
 		return ofClient && isFunction(f) && resemblesType(typ)
@@ -93,7 +93,7 @@ func isFunction(word []byte) bool {
 	if end >= 0 {
 		name = name[:end]
 	}
-	_, known := jepsenFunctions.find(name)
+	_, known := jepsenFunctions[string(name)]
 	return isKeyword && known
 }
 

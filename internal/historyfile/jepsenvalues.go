@@ -42,16 +42,17 @@ func newJepsenWorkload(rec *recorder, model string) *jepsenWorkload {
 	return &jepsenWorkload{rec: rec, model: model}
 }
 
-var jepsenFunctions = newFunctionNames(map[string]history.Function{
+var jepsenFunctions = map[string]history.Function{
 	"read": history.Read, "write": history.Write, "cas": history.CAS, "acquire": history.Acquire, "release": history.Release, "txn": history.Txn,
 	"append": history.Append, "delete": history.Delete,
 	"add": history.Add, "broadcast": history.Insert, "enqueue": history.Enqueue, "dequeue": history.Dequeue, "drain": history.Drain,
 	"transfer": history.Transfer, "generate": history.Generate,
 	"send": history.Send, "poll": history.Poll, "assign": history.Assign, "subscribe": history.Subscribe, "crash": history.Assign,
-})
+}
 
 func (*jepsenWorkload) function(name *value) (history.Function, bool) {
-	return jepsenFunctions.find(name.name())
+	f, known := jepsenFunctions[string(name.name())]
+	return f, known
 }
 
 func (*jepsenWorkload) want() string {

@@ -193,7 +193,7 @@ func (d *jsonDecoder) call(client int, at time.Duration) error {
 	if err := d.require(1 << fField); err != nil {
 		return fmt.Errorf("invoke: %w", err)
 	}
-	f, known := jsonFunctions.find(d.fields[fField].text)
+	f, known := jsonFunctions[string(d.fields[fField].text)]
 	if !known {
 		return fmt.Errorf("invoke: %w", unknownFunction(string(d.fields[fField].text)))
 	}
@@ -204,12 +204,12 @@ func (d *jsonDecoder) call(client int, at time.Duration) error {
 	return d.rec.invoke(client, at, &in)
 }
 
-var jsonFunctions = func() *functionNames {
+var jsonFunctions = func() map[string]history.Function {
 	all := make(map[string]history.Function)
 	for f := range history.Function(len(functions)) {
 		all[f.String()] = f
 	}
-	return newFunctionNames(all)
+	return all
 }()
 
 // input reads the fields of a call.
