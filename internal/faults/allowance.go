@@ -100,11 +100,8 @@ func (a *Allowance) generates(g *generator) bool {
 	return a.permits(g.kind)
 }
 
-// Allows reports whether the profile may draw faults of this kind for a shape, and the shape has the names in it.
-// [Plan.Check] checks the limits.
-func (p Profile) Allows(fault Fault, s Shape) bool { return p.Allowance(s).Allows(fault) }
-
-// Allows is [Profile.Allows].
+// Allows reports whether the profile may draw faults of this kind, and the shape has the names in it. [Plan.Check] checks
+// the limits.
 func (a Allowance) Allows(fault Fault) bool {
 	kind, s := KindOf(fault), a.shape
 	drawn := a.profile.mix && a.permits(kind) // its styles have generators of their own

@@ -86,6 +86,3 @@ func (d *draw) zonesOfGroups() (zones [][]sim.NodeID) {
 
 // UseGroups gives the faults that react a function which returns the groups of the moment.
 func (in *Injector) UseGroups(groups func() [][]sim.NodeID) { in.groups = groups }
-
-// Risk returns how likely a node is to fail after the faults have ended; 0 is not at all.
-func (in *Injector) Risk(node sim.NodeID) int { return in.risk(node) }

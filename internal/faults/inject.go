@@ -87,13 +87,14 @@ type injectionWatcher interface{ Injected(*Injector, Plan) }
 
 // Inject is like the function of that name, for a new injector. The operator may be nil.
 func (in *Injector) Inject(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
-	in.init(w, nodes, plan, o)
+	in.Prepare(w, nodes, plan, o)
 	for i := range plan {
 		in.schedule(i)
 	}
 }
 
-func (in *Injector) init(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
+// Prepare is the part of [Inject] that must precede the boot of the nodes. It is for a new injector.
+func (in *Injector) Prepare(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
 	*in = Injector{
 		world: w, nodes: nodes, operator: o,
 		given: plan, plan: plan.withPlainOutages(),
@@ -271,8 +272,8 @@ func (in *Injector) Core(source choice.Source, size int) []sim.NodeID {
 // CoreAmong is like [Injector.Core], but draws only from some nodes.
 func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int) []sim.NodeID {
 	core := slices.Clone(nodes)
-	sorted.StableFunc(core, func(a, b sim.NodeID) int { return in.risk(a) - in.risk(b) })
-	for len(core) > size && in.risk(core[len(core)-1]) > 0 {
+	sorted.StableFunc(core, func(a, b sim.NodeID) int { return in.Risk(a) - in.Risk(b) })
+	for len(core) > size && in.Risk(core[len(core)-1]) > 0 {
 		core = core[:len(core)-1]
 	}
 	// A node that is half cut off can disturb the others more than one that is silent, so it mostly stays outside. On a
@@ -291,8 +292,8 @@ func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int
 	return core
 }
 
-// risk returns how likely a node is to fail after the faults; 0 is not at all.
-func (in *Injector) risk(node sim.NodeID) int {
+// Risk returns how likely a node is to fail after the faults; 0 is not at all.
+func (in *Injector) Risk(node sim.NodeID) int {
 	switch {
 	case slices.Contains(in.damaged, node):
 		return 2

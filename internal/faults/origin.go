@@ -1,21 +1,11 @@
 package faults
 
-import (
-	"time"
-
-	"seedbed.example/internal/engine"
-	"seedbed.example/sim"
-)
+import "time"
 
 // If a run waits until its service is ready, the times of its plan count from that moment, the origin. A plan then means
 // the same however long the start takes, also after a change of the service.
 
-// Prepare is the part of [Inject] that must precede the boot of the nodes. It is for a new injector.
-func (in *Injector) Prepare(w *engine.World, nodes []sim.NodeID, plan Plan, o operator) {
-	in.init(w, nodes, plan, o)
-}
-
-// Begin is the rest of [Inject], with now as the origin.
+// Begin is the rest of [Inject] after [Injector.Prepare], with now as the origin.
 func (in *Injector) Begin() {
 	in.origin = in.world.Now()
 	in.plan = make(Plan, len(in.given))

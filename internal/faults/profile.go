@@ -1,7 +1,6 @@
 package faults
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -306,26 +305,4 @@ func (g *generator) fitsDraw(d *draw) bool {
 		shape.Reliable = nil
 	}
 	return f != nil && len(Limit(Plan{{Fault: f}}, shape)) > 0
-}
-
-// DrawEntry draws one entry of a kind, which must be one of [Profile.Kinds] for
-// the shape. Faults that damage synced data only affect the disk of node
-// badDisk. Apply [Limit] to the plan that the entries make.
-func (p Profile) DrawEntry(kind string, source choice.Source, shape Shape, badDisk sim.NodeID) Entry {
-	a := p.Allowance(shape)
-	p = a.withRequested()
-	i := slices.IndexFunc(p.generators, func(g generator) bool { return g.kind == kind })
-	if i < 0 {
-		panic(fmt.Sprintf("faults: profile %s has no fault %q", p.ID, kind))
-	}
-	g := &p.generators[i]
-	d := &draw{Stream: choice.NewStream(source, "plan", kind), shape: shape, allowed: &a, tempo: 1, badDisk: badDisk}
-	if g.each == nil {
-		if g.weight > 0 {
-			d.index = int(d.N(uint64(shape.Nodes)))
-		}
-		return g.entry(d)
-	}
-	d.index = int(d.N(uint64(len(g.each(shape)))))
-	return Entry{Fault: g.make(d)}
 }

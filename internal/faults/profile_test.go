@@ -52,27 +52,6 @@ func TestProfilesHaveNoFaultsForAClusterWithoutNodes(t *testing.T) {
 	}
 }
 
-func TestDrawEntryFitsTheShape(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		profile := rapid.SampledFrom(faults.Profiles()).Draw(t, "profile")
-		shape := drawShape(t)
-		badDisk := sim.NodeID(shape.Nodes)
-		seed := choice.Seed(rapid.Uint64().Draw(t, "seed"))
-		for _, kind := range profile.Kinds(shape) {
-			e := profile.DrawEntry(kind, seed, shape, badDisk)
-			if got := faults.KindOf(e.Fault); got != kind {
-				t.Errorf("got a %s, want a %s", got, kind)
-			}
-			if err := faults.Limit(faults.Plan{e}, shape).Check(shape); err != nil {
-				t.Error(err)
-			}
-			if rot, ok := e.Fault.(faults.BitRot); ok && rot.Node != badDisk {
-				t.Errorf("got bit rot on node %v, want it only on node %v", rot.Node, badDisk)
-			}
-		}
-	})
-}
-
 func TestRollingFaultsTakeTurns(t *testing.T) {
 	rolling, _ := faults.FindProfile("rolling")
 	rapid.Check(t, func(t *rapid.T) {
