@@ -1,13 +1,9 @@
 package scenarios
 
-import (
-	"time"
-
-	"seedbed.example/internal/runner"
-)
+import "seedbed.example/internal/runner"
 
 // A Parameter is a setting of a [Scenario], which a flag of the command can change. The
-// functions below return one.
+// functions below return the usual ones.
 type Parameter = runner.Parameter
 
 // A Range has the lowest and the highest value of a parameter, in its fields Min and Max.
@@ -26,16 +22,6 @@ func Int(id, summary string, value, min, max int) Parameter {
 // the number of servers. Shrinking a failure reduces it.
 func Size(id, summary string, value, min, max int) Parameter {
 	return runner.Size(id, summary, value, min, max)
-}
-
-// Duration returns a parameter that is a duration.
-func Duration(id, summary string, value, min, max time.Duration) Parameter {
-	return runner.Duration(id, summary, value, min, max)
-}
-
-// OneOf returns a parameter that is one of these words. The first is the default.
-func OneOf(id, summary string, words ...string) Parameter {
-	return runner.OneOf(id, summary, words...)
 }
 
 // Faults returns the parameter for the profile that draws the faults.
