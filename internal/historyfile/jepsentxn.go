@@ -38,7 +38,7 @@ func stepFunction(name *value) (f history.Function, text string) {
 // values read. One that only reads or only writes may be called a read or a write, and be a map.
 // The steps of a map are sorted, because its order has no meaning.
 func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error) {
-	w.text, w.ofCall = w.text[:0], w.ofCall[:0]
+	w.text = w.text[:0]
 	switch _, ofMap := stepFunction(name); {
 	case v.kind == mapValue && ofMap != "":
 		pairs := slices.Collect(slices.Chunk(v.items, 2))
@@ -73,7 +73,6 @@ func (w *jepsenWorkload) transaction(name, v *value, answer bool) (string, error
 // step appends a step to the text of a transaction.
 func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 	f, begin := stepFunction(name)
-	first := len(w.text)
 	if len(w.text) > 0 {
 		w.text = append(w.text, ", "...)
 	}
@@ -91,11 +90,7 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 			return err
 		}
 	}
-	if !answer {
-		return nil
-	}
-	w.ofCall = append(w.ofCall, w.text[first:]...)
-	if f != history.Read || v.isNil() {
+	if !answer || f != history.Read || v.isNil() {
 		return nil
 	}
 	w.text = append(w.text, ' ')
@@ -103,20 +98,6 @@ func (w *jepsenWorkload) step(name, key, v *value, answer bool) error {
 		return w.stepList(v)
 	}
 	return w.stepPart(stepValue, v)
-}
-
-// plainAnswer returns the answer to a transaction without a key. It goes through the steps once, instead of reading them
-// as a call first. If ok is false, that is needed to find out what is wrong.
-func (w *jepsenWorkload) plainAnswer(call *history.Input, e *jepsenEvent) (out history.Output, ok bool) {
-	if call.F != history.Txn || call.Key != "" || e.value.kind != sequenceValue {
-		return history.Output{}, false
-	}
-	steps, err := w.transaction(e.f, e.value, true)
-	if err != nil || string(w.ofCall) != call.Value {
-		return history.Output{}, false
-	}
-	w.steps = true
-	return history.Output{Value: steps}, true
 }
 
 // stepList appends the list that a step has read.

@@ -34,7 +34,6 @@ type jepsenWorkload struct {
 	steps bool // a transaction was called that cannot be a read of a bank
 
 	text, scratch []byte
-	ofCall        []byte // the text of the answer to a transaction without the values read
 	repeated      string // the value of the call that is being answered
 }
 
@@ -246,9 +245,6 @@ func (w *jepsenWorkload) answer(op *history.Operation, e *jepsenEvent, line int)
 		}
 	}
 	w.repeated = in.Value
-	if out, ok := w.plainAnswer(&in, e); ok {
-		return out, nil
-	}
 	repeated, err := w.input(in.F, e)
 	if err := repeats(op, repeated, err); err != nil {
 		return history.Output{}, err
