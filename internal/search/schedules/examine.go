@@ -27,7 +27,6 @@ type testSearch struct {
 	leak          *heldLeak
 	constant      *constantLeak
 	leakDoubt     string    // why it is not known whether it leaks
-	until         time.Time // unless it is zero, it looks for no failure after that
 	sequence      *sequence // nil unless it searches several tests in sequence
 
 	costAlone map[string]time.Duration // of a passing run of each test, if it searches several
@@ -127,6 +126,10 @@ func (t *testSearch) examine(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	t.callsParallel = twice.Parallel != 0
+	isFirstLook := !t.together() && !t.hasPartsLeftOut() && t.base.Bubble != OfItsOwn
+	if t.callsParallel && isFirstLook && twice.Nested == 0 {
+		t.parallel.Add(1)
+	}
 	if t.Binary.wantsParts() {
 		t.Parts = twice.partsOf(t.Name, "PASS")
 	}
@@ -273,9 +276,6 @@ func (t *testSearch) findPassing(ctx context.Context, natural *result) (orders i
 		if other.passed() {
 			t.learn(other)
 			break
-		}
-		if orders == mostSeedsToPass {
-			t.meeting.excuse(t.Test)
 		}
 		if other.stopped != nil {
 			break

@@ -9,7 +9,6 @@ import (
 
 // explain sets the failure of the test from a recorded run, with the shortest schedule.
 func (t *testSearch) explain(ctx context.Context, failed *result) error {
-	t.meeting.excuse(t.Test)
 	draft, err := t.draft(ctx, failed)
 	if err != nil {
 		return err

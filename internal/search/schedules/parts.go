@@ -49,8 +49,7 @@ func (t *testSearch) completeInParts(ctx context.Context) error {
 
 		t.runs.Add(-int64(t.Runs))
 		*t.Test = Test{Name: t.Name, Took: t.Took, Pace: t.Pace, Interrupted: t.Interrupted}
-		*t = testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, changes: t.changes, leak: t.leak,
-			until: t.until}
+		*t = testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, changes: t.changes, leak: t.leak}
 	}
 
 	// If the rest can't be searched either, that may be because it needs those parts.

@@ -93,7 +93,7 @@ func (s *Search) settle(t *Test) {
 		}
 		return
 	}
-	if s.FailFast && s.failures.Load() > 0 {
+	if s.failedFast() {
 		t.Failure, t.LeftOut = nil, endedByFailFast
 		return
 	}

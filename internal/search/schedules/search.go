@@ -47,8 +47,7 @@ type Search struct {
 	root     string   // of the standard library's source; "" if it is not known
 	slots    chan struct{}
 	looking  chan struct{} // admits to the slots the processes that only look for failures of a test
-	meeting  meeting
-	changing sync.Mutex // held by the one process whose test changes files that all share
+	changing sync.Mutex    // held by the one process whose test changes files that all share
 	sources  sources
 
 	standing
@@ -62,6 +61,7 @@ type standing struct {
 	kept                        []string         // the temporary directories of failed runs
 	tests, done, failures, runs atomic.Int64
 	attempts                    atomic.Int64 // the processes of [testSearch.attempt] that have ended
+	parallel                    atomic.Int64 // the tests that call Parallel
 	realTime                    atomic.Bool
 }
 
@@ -109,21 +109,14 @@ func (s *Search) Run(ctx context.Context) ([]*Test, error) {
 
 // searchTests returns those of some tests that turn out to be selected.
 func (s *Search) searchTests(ctx context.Context, tests []*Test, base Schedule) (selected []*Test, err error) {
-	until := s.Until
-	if len(tests) > 1 {
-		until = s.partOfTime(s.began, sequenceShare-1, sequenceShare)
-	}
-
 	// All tests take turns at the slots, so that each gets its share of a limited time.
 	errs := make([]error, len(tests))
 	all := make([]*testSearch, len(tests))
-	s.meeting.invite(tests)
 	var running sync.WaitGroup
 	for i, t := range tests {
-		all[i] = &testSearch{Search: s, Test: t, base: base, seeds: s.Seeds, until: until}
+		all[i] = &testSearch{Search: s, Test: t, base: base, seeds: s.Seeds}
 		running.Go(func() { errs[i] = all[i].search(ctx) })
 	}
-	err = s.searchTogether(ctx, tests)
 	running.Wait()
 
 	var searches []*testSearch
@@ -132,6 +125,9 @@ func (s *Search) searchTests(ctx context.Context, tests []*Test, base Schedule) 
 			searches, selected = append(searches, t), append(selected, t.Test)
 			err = cmp.Or(err, errs[i])
 		}
+	}
+	if err == nil {
+		err = s.searchTogether(ctx, searches)
 	}
 	s.Together.Apart = parallelApart(searches)
 	if err == nil {
@@ -173,8 +169,7 @@ var errUnselected = errors.New("none of the subtests is selected")
 // search searches a test alone.
 func (t *testSearch) search(ctx context.Context) error {
 	defer t.done.Add(1)
-	defer t.meeting.excuse(t.Test)
-	own := &testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds, until: t.until}
+	own := &testSearch{Search: t.Search, Test: t.Test, base: t.base, seeds: t.seeds}
 	err := t.completeInParts(ctx)
 	if err == nil && t.nested && t.Failure == nil {
 		outside := t.LeftOut
@@ -205,15 +200,12 @@ func (t *testSearch) complete(ctx context.Context) error {
 		err = t.takeSurvey(ctx)
 	}
 	if err == nil && searchable {
-		err = t.meet(ctx)
-	}
-	if err == nil && searchable && t.Failure == nil {
 		err = t.searchSeeds(ctx, t.seeds)
 	}
 	if (err == nil || err == errOver) && t.LeftOut == "" && t.looksForLeaks() {
 		err = t.concludeLeaks(ctx)
 	}
-	if err == nil && t.Failure != nil && t.together() == t.Failure.NeedsOthers() { // else another search counts it
+	if err == nil && t.Failure != nil && t.together() == t.Failure.NeedsOthers() { // else most runs would say nothing about it
 		err = t.tally(ctx)
 	}
 	if err == nil || err == errOver {
@@ -222,7 +214,7 @@ func (t *testSearch) complete(ctx context.Context) error {
 	if err == errOver {
 		err = nil
 	}
-	if t.Failure == nil && t.FailFast && t.failures.Load() > 0 {
+	if t.Failure == nil && t.failedFast() {
 		t.LeftOut, t.Output = endedByFailFast, ""
 	}
 	return err
@@ -233,19 +225,23 @@ var errOver = errors.New("the search is over")
 
 const endedByFailFast = "-failfast has ended the search"
 
-// partOfTime returns when a fraction of the search's time has passed after a moment, or zero if it is not limited.
-func (s *Search) partOfTime(from time.Time, parts, of time.Duration) time.Time {
-	if s.Until.IsZero() {
-		return s.Until
+func (s *Search) failedFast() bool { return s.FailFast && s.failures.Load() > 0 }
+
+// until returns when the search stops looking for failures, if its time is limited. The tests alone leave a quarter of the
+// time to the parallel ones together, and those leave a share to the sequences.
+func (t *testSearch) until() time.Time {
+	whole := t.Until.Sub(t.began)
+	switch {
+	case t.sequence != nil || t.tests.Load() == 1:
+		return t.Until
+	case t.together() || t.parallel.Load() < 2:
+		return t.Until.Add(-whole / sequenceShare)
+	default:
+		return t.Until.Add(-whole/sequenceShare - whole/4)
 	}
-	end := from.Add(s.Until.Sub(s.began) / of * parts)
-	if end.After(s.Until) {
-		return s.Until
-	}
-	return end
 }
 
-func (t *testSearch) timeIsOver() bool { return !t.until.IsZero() && time.Now().After(t.until) }
+func (t *testSearch) timeIsOver() bool { return !t.Until.IsZero() && time.Now().After(t.until()) }
 
 // run runs a process when a slot is free. One that only looks for failures is not begun when the time is over.
 func (t *testSearch) run(ctx context.Context, r request, looks bool) (*result, error) {
@@ -265,7 +261,7 @@ func (t *testSearch) run(ctx context.Context, r request, looks bool) (*result, e
 			return nil, ctx.Err()
 		}
 	}
-	if looks && t.timeIsOver() || t.FailFast && t.failures.Load() > 0 {
+	if looks && t.timeIsOver() || t.failedFast() {
 		return nil, errOver
 	}
 	found, err := t.Binary.run(ctx, r)

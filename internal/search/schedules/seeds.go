@@ -17,7 +17,7 @@ const mostInProcess = 5000
 func (t *testSearch) searchSeeds(ctx context.Context, end uint64) error {
 	from := seeds
 	most := uint64(mostInProcess)
-	half := time.Now().Add(time.Until(t.until) / 2)
+	half := time.Now().Add(time.Until(t.until()) / 2)
 	for t.Runs < end && t.LeftOut == "" {
 		if t.nested && t.Runs > 0 && !t.Until.IsZero() && time.Now().After(half) {
 			return nil // the other half is for its bubbles
@@ -89,7 +89,7 @@ func (t *testSearch) skipped(r *result) {
 func (t *testSearch) batches(from draw, end, most uint64) (requests []request) {
 	long := slice
 	if !t.Until.IsZero() { // the other tests must get their turns
-		long = min(long, max(time.Until(t.until), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
+		long = min(long, max(time.Until(t.until()), 0)/time.Duration(2*max(t.tests.Load()-t.done.Load(), 1)))
 	}
 	size := max(1, min(uint64(long/max(t.each, 1)), most))
 	if t.apart {

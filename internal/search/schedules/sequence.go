@@ -63,21 +63,16 @@ func (s *Search) stretches(searches []*testSearch) (all [][]*testSearch) {
 func (s *Search) searchSequences(ctx context.Context, searches []*testSearch) error {
 	for _, group := range s.stretches(searches) {
 		all := s.joinInSequence(group)
-		if all.seeds == 0 || len(all.sequence.order(0)) < 2 || s.FailFast && s.failures.Load() > 0 {
+		if all.seeds == 0 || len(all.sequence.order(0)) < 2 || s.failedFast() {
 			continue
 		}
-		i, err := all.searchGroup(ctx, group)
-		if i >= 0 {
-			s.settle(group[i].Test)
-		}
-		if i >= 0 && err == nil {
-			err = s.searchSequences(ctx, group)
-		}
-		if err != nil {
+		if err := all.searchGroup(ctx, group); err != nil {
 			return err
 		}
-		if i < 0 {
+		if all.Failure == nil {
 			s.InSequence.add(all.Test, len(group))
+		} else if err := s.searchSequences(ctx, group); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -113,7 +108,7 @@ func (s *Search) joinInSequence(group []*testSearch) *testSearch {
 		absent := func(name string) bool { return !slices.Contains(all.base.parallel, name) }
 		q = &sequence{tests: slices.DeleteFunc(slices.Clone(s.recorded), absent)}
 	}
-	all.sequence, all.base.ordered, all.until = q, true, s.Until
+	all.sequence, all.base.ordered = q, true
 	all.seeds = affordable(sequenceBudget, cost, runs/sequenceShare, (runs+3)/4)
 	if s.SkipPlain {
 		// Nothing else would run these tests in one process, so a suite that always fails with go test could pass.

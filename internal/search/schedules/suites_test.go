@@ -49,16 +49,6 @@ func TestCountOfFailuresIsThatOfSingleSeeds(t *testing.T) {
 	}
 }
 
-func TestParallelTestsMeetEarly(t *testing.T) {
-	b := build(t, "application")
-	b.Args = []string{"-test.run=TestParallelEuro|TestCorrectParallelYen"}
-	s := &Search{Binary: b, Seeds: 100_000, FailFast: true}
-	f := searchAll(t, s)["TestParallelEuro"].Failure
-	if f == nil || uint64(s.Progress().Runs) > s.Seeds/10 {
-		t.Errorf("got %+v after %d runs", f, s.Progress().Runs)
-	}
-}
-
 func TestCostOfARunLimitsItsShrink(t *testing.T) {
 	search, failed := lostUpdate(t)
 	failed.Cost = time.Second

@@ -28,9 +28,6 @@ func seedsTogether(seeds uint64) uint64 {
 
 func (t *testSearch) together() bool { return len(t.base.parallel) > 0 }
 
-// isParallel reports whether the test calls Parallel, and has passed alone.
-func (t *testSearch) isParallel() bool { return t.callsParallel && t.canJoin() }
-
 // canJoin reports whether the test has passed alone, and can be in one run with others. A pace would slow those down
 // too, until their timeouts expire.
 func (t *testSearch) canJoin() bool {
@@ -55,38 +52,30 @@ func parallelApart(searches []*testSearch) (apart int) {
 	return apart
 }
 
-// searchTogether searches those of some tests that come to the meeting. When one fails, the others go on.
-func (s *Search) searchTogether(ctx context.Context, tests []*Test) error {
-	group := s.meeting.gather(tests)
-	defer func() {
-		for _, t := range group {
-			s.meeting.dismiss(t)
-		}
-	}()
-	until := s.partOfTime(time.Now(), 1, 4)
-	for len(group) >= 2 {
-		all := s.join(group)
-		all.seeds, all.until = seedsTogether(s.Seeds), until
-		i, err := all.searchGroup(ctx, group)
-		if err != nil {
-			return err
-		}
-		if i < 0 {
-			s.Together = Together{Tests: len(group), Runs: all.Runs, LeftOut: all.LeftOut, Output: all.Output}
-			return nil
-		}
-		s.meeting.dismiss(group[i])
-		group = slices.Delete(group, i, i+1)
+// searchTogether searches the parallel tests of finished searches together. When one fails, the others go on.
+func (s *Search) searchTogether(ctx context.Context, searches []*testSearch) error {
+	group := slices.DeleteFunc(slices.Clone(searches), func(t *testSearch) bool { return !t.callsParallel || !t.canJoin() })
+	if len(group) < 2 || s.failedFast() {
+		return nil
 	}
+	all := s.join(group)
+	all.seeds = seedsTogether(s.Seeds)
+	if err := all.searchGroup(ctx, group); err != nil {
+		return err
+	}
+	if all.Failure != nil {
+		return s.searchTogether(ctx, group)
+	}
+	s.Together.add(all.Test, len(group))
 	return nil
 }
 
-// searchGroup completes the joined search of a group. It hands a failure to its test, whose index it returns, or else -1.
-func (t *testSearch) searchGroup(ctx context.Context, group []*testSearch) (int, error) {
+// searchGroup completes the joined search of a group, and hands a failure to its test.
+func (t *testSearch) searchGroup(ctx context.Context, group []*testSearch) error {
 	err := t.complete(ctx)
 	t.withdraw(t.Test)
 	if t.Failure == nil {
-		return -1, err
+		return err
 	}
 	i := slices.IndexFunc(group, func(member *testSearch) bool { return member.Name == t.Failure.Test })
 	failed := group[i].Test
@@ -94,7 +83,8 @@ func (t *testSearch) searchGroup(ctx context.Context, group []*testSearch) (int,
 	if t.Failure.NeedsOthers() {
 		failed.Runs, failed.Took, failed.Undecided = t.Runs, t.Took, t.Undecided
 	}
-	return i, err
+	t.settle(failed)
+	return err
 }
 
 // join returns the search of several tests together.
