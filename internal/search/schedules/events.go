@@ -2,7 +2,6 @@ package schedules
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -22,44 +21,6 @@ type Part struct {
 func (b *Binary) WantsEvents() bool { return slices.Contains(b.Args, "-test.v=test2json") }
 
 func (b *Binary) wantsParts() bool { return b.Verbose || b.WantsEvents() }
-
-// errorHead matches the first line of an error in marked output.
-var errorHead = regexp.MustCompile(errorBegin + `(.*)`)
-
-// MarkErrors returns a report on a test, in which the errors of this part have the marks for test2json. The report is
-// from another process, so addresses and temporary paths may differ.
-func (p *Part) MarkErrors(report string) string {
-	shape := func(line string) string {
-		return numbers.ReplaceAllString(strings.TrimRight(unmarked.Replace(line), " "), "#")
-	}
-	type head struct{ place, shape string }
-	headOf := func(line string) head { return head{position.FindString(line), shape(line)} }
-	heads := make(map[head]bool)
-	for _, found := range errorHead.FindAllStringSubmatch(p.Marked, -1) {
-		heads[headOf(found[1])] = true
-	}
-
-	const continued = "        " // package testing indents the further lines of a message
-	lines := strings.Split(report, "\n")
-	for first := 0; first < len(lines); first++ {
-		if !heads[headOf(lines[first])] {
-			continue
-		}
-		last := first
-		for next := first + 1; next < len(lines) && (lines[next] == "" || strings.HasPrefix(lines[next], continued)); next++ {
-			if lines[next] != "" {
-				last = next
-			}
-		}
-		for i := first; i <= last; i++ {
-			lines[i] = strings.ReplaceAll(lines[i], escape, escape+escape)
-		}
-		lines[first] = errorBegin + lines[first]
-		lines[last] += errorEnd
-		first = last
-	}
-	return strings.Join(lines, "\n")
-}
 
 // partsOf returns those of the first run of a test that has the verdict. What has not ended has failed.
 func (t *transcript) partsOf(test, verdict string) (parts []Part) {

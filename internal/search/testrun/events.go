@@ -72,15 +72,6 @@ func (p *packageTest) artifactsOf(test string) string {
 	return ""
 }
 
-// markErrors returns the report on a test with the marks by which the events of Go 1.27 tell its errors from its log.
-// Those of its subtests have events of their own.
-func markErrors(report string, parts []schedules.Part) string {
-	if len(parts) == 0 {
-		return report
-	}
-	return parts[0].MarkErrors(report)
-}
-
 // families returns each of the outermost among some subtests, followed by its descendants. Those of parallel subtests
 // are mixed, and the name of a single subtest may have slashes.
 func families(parts []schedules.Part) (all [][]schedules.Part) {

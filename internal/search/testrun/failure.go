@@ -123,7 +123,7 @@ func (p *packageTest) doubted(t *schedules.Test) {
 // printFailure prints the output of a failure, and its explanation.
 func (p *packageTest) printFailure(t *schedules.Test) {
 	f := t.Failure
-	fmt.Fprintf(p.out, "%s\n\n", markErrors(f.Output, f.Parts))
+	fmt.Fprintf(p.out, "%s\n\n", f.Output)
 	switch {
 	case f.Always && (f.Kind == schedules.Error || f.Kind == schedules.Panic):
 		fmt.Fprintf(p.out, "%s fails in every order that was tried, and without a search too.\n", t.Name)

@@ -107,14 +107,14 @@ func (p *packageTest) printSearch(tests []*schedules.Test, plain *schedules.Plai
 		for i, name := range plain.Failed {
 			p.begin(name)
 			if i == 0 {
-				p.printPlain(plain, plain.Parts[name])
+				p.printPlain(plain)
 			}
 			p.frameParts(plain.Parts[name], i > 0, nil)
 			p.frameTableRow(name)
 			p.end(name, "FAIL", 0)
 		}
 		if len(plain.Failed) == 0 {
-			p.printPlain(plain, nil)
+			p.printPlain(plain)
 		}
 	}
 	if plain.Unfinished != "" {
@@ -147,10 +147,9 @@ func (p *packageTest) printTogether(t schedules.Together, tests string) {
 	}
 }
 
-// printPlain prints what has failed in real time, as the output of the test that has some parts.
-func (p *packageTest) printPlain(plain *schedules.Plain, parts []schedules.Part) {
-	output := markErrors(plain.Output, parts)
-	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", output)
+// printPlain prints what has failed in real time.
+func (p *packageTest) printPlain(plain *schedules.Plain) {
+	fmt.Fprintf(p.out, "%s\nThis fails without a search, when the tests run as with go test.\n", plain.Output)
 	if plain.Partial {
 		fmt.Fprintln(p.out, "The tests that had failed before did not run then.")
 	}
