@@ -63,7 +63,6 @@ func (t *testSearch) attempt(ctx context.Context, r request) (*result, error) {
 		if err != nil {
 			return nil, err
 		}
-		t.attempts.Add(1)
 		t.noteChanges(found)
 		t.Took += found.took
 		if !found.void() && !t.outgrowsFirstLimit(found) {

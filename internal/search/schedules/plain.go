@@ -98,7 +98,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	if saved.Only {
 		tests = nil // such a run confirms nothing
 	} else if slices.ContainsFunc(tests, remains) {
-		s.beginRealTime()
+		s.realTime.Store(true)
 	}
 	undecided := slices.ContainsFunc(tests, func(t *Test) bool { return t.Unconfirmed != nil && remains(t) })
 	if (failedBefore || s.failures.Load() > 0) && !undecided && !saved.Only {
@@ -157,13 +157,6 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 	return !t.ended && cause == nil && len(failed) > 0, nil
 }
 
-func (s *Search) beginRealTime() {
-	begun := s.realTime.Swap(true)
-	if !begun && s.RealTime != nil {
-		s.RealTime()
-	}
-}
-
 // confirmFailures settles the tests that have failed in real time as they have in every order, and removes them from the
 // transcript. It reports whether there are any. Stopped says that the process was ended from outside.
 func (s *Search) confirmFailures(tests []*Test, t *transcript, stopped bool) (confirmed bool) {
@@ -218,8 +211,6 @@ func (s *Search) watch(tests []*Test, stop context.CancelCauseFunc) func(string,
 		patience := 2 * stuckAfter
 		if tests[i].stuck.Kind != Hang {
 			patience = time.Second
-		} else if s.Suspected != nil {
-			s.Suspected(name)
 		}
 		if tests[i].long {
 			return

@@ -9,13 +9,9 @@ import (
 type Progress struct {
 	Tests, Done, Failures, Runs int64
 
-	// Trials counts the runs that examine the tests, until the first seed has ended. With long tests that takes minutes.
-	Trials int64
-
 	Shrinking []string  // the tests among the failures whose reports are not ready
 	Found     []Finding // in the order in which they were found
 	RealTime  bool      // the tests are running as with go test
-	Renewing  string    // the test whose saved failure is being looked for, if any
 }
 
 // A Finding is what is known about a failure before it is shrunk.
@@ -34,17 +30,10 @@ func (s *Search) Progress() Progress {
 	defer s.failing.Unlock()
 	shrinking := slices.Sorted(maps.Values(s.unsettled))
 	shrinking = slices.DeleteFunc(shrinking, func(name string) bool { return name == "" })
-	p := Progress{
+	return Progress{
 		Tests: s.tests.Load(), Done: s.done.Load(), Failures: s.failures.Load() + int64(len(s.unsettled)),
 		Runs: s.runs.Load(), Shrinking: shrinking, Found: slices.Clone(s.found), RealTime: s.realTime.Load(),
 	}
-	if p.Runs == 0 && p.Failures == 0 && p.Done < p.Tests {
-		p.Trials = s.attempts.Load()
-	}
-	if s.renews && p.Done < p.Tests {
-		p.Renewing = s.only[0]
-	}
-	return p
 }
 
 // announce makes it known that a test has failed, since its report can take minutes.

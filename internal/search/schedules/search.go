@@ -24,8 +24,6 @@ type Search struct {
 	FailFast bool          // the first failure ends the search
 	Workers  int           // processes at the same time; 0 means one per core
 	Failed   func(*Test)   // if not nil, it is called for each failing test as soon as that is known, one at a time
-	// Suspected is called, if not nil, when a test that hangs in every order begins to run as with go test.
-	Suspected func(test string)
 
 	IgnoreLeaks bool // no leak fails a test, or is noted
 	KeepGoing   bool // a test that has failed still gets all its seeds
@@ -34,7 +32,6 @@ type Search struct {
 	// These are called like Failed, unless they are nil.
 	SaveDraft func(*Failure) (path string) // before and after a failure is shrunk; it may yet be replaced or withdrawn
 	Doubted   func(*Test)                  // for a test whose search ends with an unconfirmed failure
-	RealTime  func()                       // when the tests begin to run as with go test
 
 	// Run sets these: the results of the parallel tests together, and of all tests in sequence.
 	Together, InSequence Together
@@ -60,7 +57,6 @@ type standing struct {
 	found                       []Finding        // see Progress
 	kept                        []string         // the temporary directories of failed runs
 	tests, done, failures, runs atomic.Int64
-	attempts                    atomic.Int64 // the processes of [testSearch.attempt] that have ended
 	parallel                    atomic.Int64 // the tests that call Parallel
 	realTime                    atomic.Bool
 }

@@ -1,8 +1,6 @@
 package testrun
 
 import (
-	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -56,8 +54,6 @@ func (s *Session) status() progress.Status {
 	for _, one := range s.progress() {
 		sum.Tests, sum.Done = sum.Tests+one.Tests, sum.Done+one.Done
 		sum.Failures, sum.Runs = sum.Failures+one.Failures, sum.Runs+one.Runs
-		sum.Trials += one.Trials
-		sum.Renewing = cmp.Or(sum.Renewing, one.Renewing)
 		sum.Shrinking = append(sum.Shrinking, one.Shrinking...)
 		sum.RealTime = sum.RealTime || one.RealTime
 	}
@@ -65,15 +61,9 @@ func (s *Session) status() progress.Status {
 		return progress.Status{}
 	}
 	if sum.RealTime && sum.Done == sum.Tests {
-		return progress.Textf("running the tests in real time, after %s", prose.LargeCount(sum.Runs, "run"))
+		return progress.Textf("running the tests in real time, which -plain=false skips, after %s", prose.LargeCount(sum.Runs, "run"))
 	}
 	activity := ""
-	if sum.Trials > 0 {
-		activity = "; " + prose.LargeCount(sum.Trials, "trial run") + " before the seeds"
-	}
-	if sum.Renewing != "" {
-		activity += "; checking whether the saved failure of " + sum.Renewing + " is gone"
-	}
 	if len(sum.Shrinking) > 0 {
 		activity = "; shrinking that of " + sum.Shrinking[0]
 	}
@@ -118,9 +108,6 @@ func (w *VerdictWriter) printFindings(out io.Writer) {
 				w.printOnce(out, line)
 			}
 		}
-		if p.RealTime {
-			w.printOnce(out, realTimeLine(p.Package))
-		}
 	}
 }
 
@@ -136,18 +123,11 @@ func (w *VerdictWriter) printOnce(out io.Writer, line string) {
 	fmt.Fprint(out, line)
 }
 
-const realTimeNotice = " now run once in real time, as with go test. -plain=false skips this.\n"
-
-func realTimeLine(pkg string) string { return "The tests of " + pkg + realTimeNotice }
-
 // savedLine matches the last line of the report of a failure, and the directory of its test.
 var savedLine = regexp.MustCompile(`Saved: (.*)/\d+\.schedule`)
 
-// noteReport notes whether a line of go test ends the report of a failure, or begins the run in real time.
+// noteReport notes whether a line of go test ends the report of a failure.
 func (w *VerdictWriter) noteReport(line []byte) {
-	if bytes.HasSuffix(line, []byte(realTimeNotice)) {
-		w.shown[string(line)] = true
-	}
 	found := savedLine.FindSubmatch(line)
 	if found != nil {
 		w.shown[string(found[1])] = true

@@ -12,8 +12,8 @@ import (
 func TestStatusSaysWhatThePackagesDo(t *testing.T) {
 	s := &Session{directory: t.TempDir()}
 	for name, p := range map[string]schedules.Progress{
-		"raft":   {Tests: 1, Runs: 48, Renewing: "TestChurn"},
-		"kvraft": {Tests: 23, Trials: 7},
+		"raft":   {Tests: 1, Runs: 48, Failures: 1, Shrinking: []string{"TestChurn"}},
+		"kvraft": {Tests: 23, Done: 7},
 	} {
 		directory := filepath.Join(s.directory, name)
 		if err := os.Mkdir(directory, 0o777); err != nil {
@@ -23,8 +23,7 @@ func TestStatusSaysWhatThePackagesDo(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	const want = "searching: 0 of 24 tests done, 48 runs, 0 failures; 7 trial runs before the seeds; " +
-		"checking whether the saved failure of TestChurn is gone"
+	const want = "searching: 7 of 24 tests done, 48 runs, 1 failure; shrinking that of TestChurn"
 	got := s.status().Text
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)

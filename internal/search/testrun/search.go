@@ -23,15 +23,10 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 		FailFast:    p.binary.Flag("failfast") == "true",
 		IgnoreLeaks: p.session.IgnoreLeaks, KeepGoing: p.session.KeepGoing, SkipPlain: p.session.SkipPlain,
 		SaveDraft: p.saveDraft, Doubted: p.doubted,
-		RealTime: func() { fmt.Fprint(p.out, realTimeLine(p.Package)) },
 		Failed: func(t *schedules.Test) {
 			if err := p.failed(t, ""); err != nil {
 				p.note(Error, "%s: the schedule was not saved: %v", t.Name, err)
 			}
-		},
-		Suspected: func(test string) {
-			fmt.Fprintf(p.out, "%s hangs in every order that was tried. It gets some time to end without a "+
-				"search.\n", test)
 		},
 	}
 	defer p.reportProgress(s)()
