@@ -139,7 +139,6 @@ func (b *Binary) run(ctx context.Context, r request) (found *result, err error) 
 		return nil, err
 	}
 	found = &result{request: r, took: time.Since(start), output: unmarked.Replace(output.String())}
-	found.output = b.Trimmed.addSource(found.output)
 	found.success, found.stopped = cmd.ProcessState.Success(), context.Cause(limited)
 	found.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	if len(r.schedule.parallel) > 0 {

@@ -149,11 +149,7 @@ func (s *Search) plainOnce(ctx context.Context, tests []*Test, saved *Saved, p *
 		p.Parts[name] = t.partsOf(name, "FAIL")
 	}
 	output := coverageLine.ReplaceAllString(t.failures(), "")
-	if explained, ok := s.stoppedBecause(ending, output); ok && cause != nil {
-		p.Output += s.stacks(explained) + "\n"
-	} else {
-		p.Output += strings.TrimPrefix(s.stacks(output)+"\n", "\n") + ending + "\n"
-	}
+	p.Output += strings.TrimPrefix(s.stacks(output)+"\n", "\n") + ending + "\n"
 	return !t.ended && cause == nil && len(failed) > 0, nil
 }
 

@@ -3,12 +3,9 @@ package schedules
 import (
 	"cmp"
 	"context"
-	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"seedbed.example/internal/toolchain/gocmd"
@@ -43,37 +40,4 @@ var moduleVersion = regexp.MustCompile(`@v[^/]+`)
 // path returns where a file that the binary names can be read.
 func (t TrimmedFiles) path(file string) string {
 	return cmp.Or(t[moduleVersion.ReplaceAllString(file, "")], file)
-}
-
-var placeWithoutSource = regexp.MustCompile(`(?m)(?:waits at|runs at|called from) ([^\s/]+\.go):(\d+)$`)
-
-// addSource adds the text of the lines to a report of goroutines, since the binary could not read them.
-func (t TrimmedFiles) addSource(report string) string {
-	if t == nil {
-		return report
-	}
-	return placeWithoutSource.ReplaceAllStringFunc(report, func(place string) string {
-		found := placeWithoutSource.FindStringSubmatch(place)
-		number, _ := strconv.Atoi(found[2])
-		text, err := os.ReadFile(t.onlyFileNamed(found[1]))
-		lines := strings.Split(string(text), "\n")
-		if err != nil || number < 1 || number > len(lines) {
-			return place
-		}
-		return place + ": " + strings.TrimSpace(lines[number-1])
-	})
-}
-
-// onlyFileNamed returns the path of the file with a base name, or "" unless there is exactly one.
-func (t TrimmedFiles) onlyFileNamed(name string) (found string) {
-	for trimmed, file := range t {
-		if path.Base(trimmed) != name {
-			continue
-		}
-		if found != "" {
-			return ""
-		}
-		found = file
-	}
-	return found
 }
