@@ -1,7 +1,6 @@
 package schedules
 
 import (
-	"debug/buildinfo"
 	"regexp"
 	"strings"
 
@@ -27,25 +26,4 @@ func OriginOf(path string) origin.Origin {
 		return origin.Origin{}
 	}
 	return origin.Origin{Platform: found[1], Sources: found[2]}
-}
-
-// Platform returns that of a binary's runs.
-func (b *Binary) Platform() string {
-	if info, err := buildinfo.ReadFile(b.Path); err == nil {
-		for _, setting := range info.Settings {
-			if setting.Key == "GOARCH" {
-				return origin.PlatformFor(setting.Value)
-			}
-		}
-	}
-	return origin.Platform()
-}
-
-// Sources returns the [origin.Sources] of a binary whose package is in the current directory.
-func (b *Binary) Sources() string {
-	info, err := buildinfo.ReadFile(b.Path)
-	if err != nil {
-		return ""
-	}
-	return origin.Sources(info, ".")
 }

@@ -2,6 +2,7 @@ package testrun
 
 import (
 	"context"
+	"debug/buildinfo"
 	"errors"
 	"fmt"
 	"io"
@@ -14,8 +15,10 @@ import (
 	"sync"
 
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/guest/overlay"
 	"seedbed.example/internal/search/schedules"
+	"seedbed.example/internal/toolchain/origin"
 )
 
 // Command is the command that runs each test binary in a search, and otherwise those with saved
@@ -82,8 +85,6 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 	p.drafts, p.leaks = make(map[string]string), make(map[string]string)
 	p.rows, p.doubts = make(map[string][]Row), make(map[string]Row)
 	p.saved.Paths = schedules.FindSaved()
-	p.saved.Platform = p.binary.Platform()
-	p.sources = sync.OnceValue(p.binary.Sources)
 	p.saved.IgnoreLeaks, p.saved.Only = session.IgnoreLeaks, session.SkipPlain
 	if err := p.readBuild(ctx); err != nil {
 		return false, err
@@ -108,6 +109,21 @@ func RunPackage(ctx context.Context, program Program, args []string, out io.Writ
 		p.note(Error, "%s: %v", p.Package, err)
 	}
 	return p.Code == Violated, jsonfile.Write(filepath.Join(p.saved.Directory, resultFile), p.Result)
+}
+
+// readBuild finds out which package the binary tests, for which platform, and where its sources are.
+func (p *packageTest) readBuild(ctx context.Context) error {
+	info, err := buildinfo.ReadFile(p.binary.Path)
+	if err != nil {
+		return err
+	}
+	p.Package = strings.TrimSuffix(info.Path, ".test")
+	p.saved.Platform = origin.PlatformFor(module.Setting(info, "GOARCH"))
+	p.sources = sync.OnceValue(func() string { return origin.Sources(info, ".") })
+	if module.Setting(info, "-trimpath") == "true" {
+		p.binary.Trimmed = schedules.ListTrimmedFiles(ctx, module.Setting(info, "-tags"))
+	}
+	return nil
 }
 
 // Graver returns the exit code that says more. A failure is certain, whatever else has gone wrong.
