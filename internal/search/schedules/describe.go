@@ -99,25 +99,10 @@ func (d *describer) nameGoroutines(events []event) {
 		for i, goroutine := range goroutines {
 			d.names[goroutine] = "the " + what
 			if len(goroutines) > 1 {
-				d.names[goroutine] = fmt.Sprintf("the %s %s", ordinal(i+1), what)
+				d.names[goroutine] = fmt.Sprintf("the %s %s", prose.Ordinal(i+1), what)
 			}
 		}
 	}
-}
-
-func ordinal(n int) string {
-	suffix := "th"
-	if n/10%10 != 1 {
-		switch n % 10 {
-		case 1:
-			suffix = "st"
-		case 2:
-			suffix = "nd"
-		case 3:
-			suffix = "rd"
-		}
-	}
-	return fmt.Sprint(n, suffix)
 }
 
 // earlierGoroutine is the name of one whose creation the run has not recorded.

@@ -119,10 +119,8 @@ func (s *shrinker) passingOrder(iterations []iteration, choices []Choice) (order
 	for i := range seeds {
 		try("seed", s.failed.Seed+1+i)
 	}
-	for some := range slices.Chunk(experiments, s.width()) {
-		if i, ok := s.firstPassing(some, choices); ok {
-			return some[i].order, true
-		}
+	if i, ok := s.firstPassing(experiments, choices); ok {
+		return experiments[i].order, true
 	}
 	return order{}, false
 }

@@ -92,42 +92,34 @@ func (s *shrinker) failsAlike(r *result) bool {
 	return r.testFailed() && r.failure() == s.failed.failure()
 }
 
-// first returns the first of some runs in which the test fails in the same way.
-func (s *shrinker) first(requests []request) (int, bool) { return s.firstThat(requests, s.failsAlike) }
-
-// firstThat returns the first of some runs whose result is wanted.
+// firstThat returns the first of some runs whose result is wanted. It makes as many at a time as there are cores for.
 func (s *shrinker) firstThat(requests []request, wanted func(*result) bool) (int, bool) {
-	if !s.running() {
-		return 0, false
+	for done := 0; done < len(requests) && s.running(); {
+		var batch []request
+		for _, r := range requests[done:min(len(requests), done+s.width(), done+s.runsLeft)] {
+			batch = append(batch, s.guess(r))
+		}
+		var results []*result
+		results, s.err = s.runAll(s.ctx, batch, false)
+		for _, r := range results { // the later ones don't count, since they were made only because there were cores for them
+			s.took += r.took
+			s.runsLeft--
+			if wanted(r) {
+				return done, true
+			}
+			done++
+		}
 	}
-	requests = requests[:min(len(requests), s.runsLeft)]
-	for i, r := range requests {
-		requests[i] = s.guess(r)
-	}
-	var results []*result
-	results, s.err = s.runAll(s.ctx, requests, false)
-	if s.err != nil {
-		return 0, false
-	}
-	for _, r := range results {
-		s.took += r.took
-	}
-	i := slices.IndexFunc(results, wanted)
-	if i < 0 {
-		s.runsLeft -= len(requests)
-		return 0, false
-	}
-	s.runsLeft -= i + 1 // the later ones were made only because there were cores for them
-	return i, true
+	return 0, false
 }
 
-// try is first for lists of choices.
+// try returns the first of some lists of choices with which the test fails in the same way.
 func (s *shrinker) try(candidates [][]Choice) (int, bool) {
 	requests := make([]request, len(candidates))
 	for i, choices := range candidates {
 		requests[i] = s.with(choices)
 	}
-	return s.first(requests)
+	return s.firstThat(requests, s.failsAlike)
 }
 
 func (s *shrinker) fails(choices []Choice) bool {
@@ -323,10 +315,8 @@ func (s *shrinker) single(choices []Choice) []Choice {
 		}
 	}
 	all = all[:min(len(all), singleRuns)]
-	for some := range slices.Chunk(all, s.width()) {
-		if i, ok := s.try(some); ok {
-			return some[i]
-		}
+	if i, ok := s.try(all); ok {
+		return all[i]
 	}
 	return choices
 }
@@ -379,4 +369,9 @@ func (s *shrinker) repeats(choices []Choice) (last *result) {
 		s.took += last.took
 	}
 	return last
+}
+
+// hasStack reports whether the stack of an event is among some.
+func hasStack(stacks [][]uint64, e event) bool {
+	return slices.ContainsFunc(stacks, func(stack []uint64) bool { return slices.Equal(stack, e.stack) })
 }
