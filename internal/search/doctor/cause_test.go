@@ -119,30 +119,6 @@ func TestRareRandomNumbersAreNotMistakenForAnotherCause(t *testing.T) {
 	}
 }
 
-// The results of tests in several processes are compared in the same way. Here a seed has
-// only a few results, each equally likely.
-func TestRandomResultsOfTestsHaveAnUnknownCause(t *testing.T) {
-	const attempts = 2000
-	random := rand.New(rand.NewPCG(1, 2))
-	for results := 2; results <= 5; results++ {
-		wrong := 0
-		for range attempts {
-			var runs [2][][]sim.Hash
-			for i := range runs {
-				for range 1 + repetitions {
-					runs[i] = append(runs[i], []sim.Hash{sim.Hash(random.IntN(results))})
-				}
-			}
-			if !slices.Equal(runs[0][0], runs[1][0]) && causeOfMismatch(runs) != Unknown {
-				wrong++
-			}
-		}
-		if wrong > attempts/100 {
-			t.Errorf("%d results: a cause in %d of %d attempts", results, wrong, attempts)
-		}
-	}
-}
-
 func TestEveryCauseHasAdvice(t *testing.T) {
 	for _, c := range []Cause{KeptState, OwnProcess, ThreadCount, Goroutines, RealClock, GlobalRand, RandomOrder, Address, Randomness, Recording, Unknown} {
 		if advice[c] == "" {

@@ -143,47 +143,21 @@ func (t Tests) Run(ctx context.Context) (*TestsReport, error) {
 	return report, nil
 }
 
-// repetitions is how often both runs of the tests are repeated to find the cause. Two
-// equally likely results then look like a cause in 1 of 250 cases.
-const repetitions = 4
-
-// cause repeats both runs of the tests until it is clear that the cause is unknown.
+// cause repeats both runs of the tests. If the processes agree for each number of threads, that number is the cause.
 func (t Tests) cause(ctx context.Context, m *Mismatch) Cause {
-	runs := [2][][]sim.Hash{{m.Hashes[0]}, {m.Hashes[1]}}
+	const repetitions = 4 // two equally likely results then agree in 1 of 256 cases
 	for range repetitions {
 		for i, c := range m.Conditions {
 			again, _, err := t.run(ctx, c)
-			if err != nil {
+			if err != nil || ctx.Err() != nil {
 				return Unknown
 			}
-			runs[i] = append(runs[i], again[Line{Seed: m.Seed, Name: m.Name}])
+			if !slices.Equal(again[Line{Seed: m.Seed, Name: m.Name}], m.Hashes[i]) {
+				return OwnProcess
+			}
 		}
-		if causeOfMismatch(runs) == Unknown {
-			return Unknown
-		}
 	}
-	return causeOfMismatch(runs)
-}
-
-// causeOfMismatch returns the cause for the runs of a seed in processes with two numbers
-// of threads. If the processes agree for each number, that is the cause. If all processes
-// differ, it is something that each has of its own.
-func causeOfMismatch(runs [2][][]sim.Hash) Cause {
-	different := make(map[string]bool)
-	for _, process := range slices.Concat(runs[0], runs[1]) {
-		different[fmt.Sprint(process)] = true
-	}
-	agree := func(processes [][]sim.Hash) bool {
-		return !slices.ContainsFunc(processes, func(p []sim.Hash) bool { return !slices.Equal(p, processes[0]) })
-	}
-	switch {
-	case agree(runs[0]) && agree(runs[1]):
-		return ThreadCount
-	case len(different) == len(runs[0])+len(runs[1]):
-		return OwnProcess
-	default:
-		return Unknown
-	}
+	return ThreadCount
 }
 
 // mismatch returns the first seed whose runs differ, or nil.
