@@ -180,15 +180,8 @@ func neededText(needed explain.Needed) string {
 
 // comment returns a text of the user's system as a comment, in lines of the usual length.
 func comment(text string) string {
-	const width = 110
-	lines := []string{"//"}
-	for _, word := range words(text) {
-		if len(lines[len(lines)-1])+len(word) > width {
-			lines = append(lines, "//")
-		}
-		lines[len(lines)-1] += " " + word
-	}
-	return strings.Join(lines, "\n")
+	const width = 108
+	return "// " + strings.Join(prose.Wrap(words(text), width), "\n// ")
 }
 
 // words splits a text of the user's system. It leaves out secrets, and all that a comment can't have.
