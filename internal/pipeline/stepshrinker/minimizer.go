@@ -36,8 +36,6 @@ type minimizer struct {
 	origin, span time.Duration // when the fault phase begins and ends
 	advances     bool          // see [minimizer.advanceLastingFaults]
 
-	listExtent steplist.Extent // that a trial needs if its list goes up to the violation: see [extentOfList]
-
 	without []string    // see [steplist.List]
 	trail   []candidate // the best lists since the bound of the trials was set
 
@@ -96,11 +94,6 @@ func leftDown(taken []steplist.Taken) (n int) {
 		}
 	}
 	return n
-}
-
-// isForced reports whether a step would be taken sooner or later even if the list lacked it.
-func (m *minimizer) isForced(s steplist.Step) bool {
-	return m.trial.Freedoms.Without(m.without).Forces(s.Do)
 }
 
 func (m *minimizer) running() bool { return m.left > 0 && !m.stuck && m.ctx.Err() == nil }

@@ -9,7 +9,7 @@ import (
 // minimize applies the reductions until none makes the list shorter. The costly ones are tried only when the others have
 // nothing left to do.
 func (m *minimizer) minimize() {
-	reductions := []func(){m.deleteCheaply, m.postponeOperations, m.deleteWindows, m.joinChains}
+	reductions := []func(){m.deleteCheaply, m.postponeOperations, m.joinChains}
 	for next := 0; next < len(reductions) && m.running(); {
 		length := m.cost.length
 		reductions[next]()
@@ -25,12 +25,10 @@ func (m *minimizer) deleteCheaply() {
 	const longPeriod = 32
 	m.deleteFaults()
 	m.eachBlock(longPeriod, m.deleteBlock)
-	m.listTail()
 	m.deleteRounds()
 	m.deleteAlike()
 	m.eachBlock(1, m.deleteBlock)
 	m.hasten()
-	m.listTail() // the violation may have come within reach only now
 }
 
 // deleteFaults deletes single entries of the plan.
@@ -136,22 +134,6 @@ func (m *minimizer) hasten() {
 		}
 		m.trySteps(steps)
 	})
-}
-
-// deleteWindows cuts out a few steps at each position, such as one round of an election.
-func (m *minimizer) deleteWindows() {
-	const widest = 12
-	for size := 2; size <= widest; size++ {
-		for from := 0; from+size < len(m.best.steps) && m.running(); from++ {
-			if !m.areForced(m.best.steps[from : from+size]) {
-				m.cut(from, from+size)
-			}
-		}
-	}
-}
-
-func (m *minimizer) areForced(steps []steplist.Step) bool {
-	return !slices.ContainsFunc(steps, func(s steplist.Step) bool { return !m.isForced(s) || s.At > 0 })
 }
 
 // joinChains moves a chain of deliveries to just after the step that has caused it, or that step to just before the chain.

@@ -1,7 +1,6 @@
 package stepshrinker
 
 import (
-	"math"
 	"slices"
 
 	"seedbed.example/internal/conduct"
@@ -55,23 +54,4 @@ func (p playback) printedOfTail() (printed int) {
 		}
 	}
 	return printed
-}
-
-// listTail makes the tail a part of the best list, so that its steps can be deleted too. Trials can then end with their
-// list, which makes them much cheaper.
-func (m *minimizer) listTail() {
-	if m.trial.Extent != steplist.WholeRun || m.listExtent == steplist.WholeRun {
-		return
-	}
-	if len(m.tail) > 0 && m.tail[len(m.tail)-1].Time > m.trial.Until {
-		return
-	}
-	whole := candidate{plan: m.best.plan, steps: slices.Concat(m.best.steps, steplist.Timed(m.tail))}
-	trial, before := m.trial, m.cost
-	m.trial.Extent, m.cost = m.listExtent, cost{length: math.MaxInt}
-	if m.try(whole) {
-		clear(m.tried) // the steps of the tail may have the IDs of deleted ones
-		return
-	}
-	m.trial, m.cost = trial, before
 }
