@@ -36,8 +36,7 @@ type minimizer struct {
 	origin, span time.Duration // when the fault phase begins and ends
 	advances     bool          // see [minimizer.advanceLastingFaults]
 
-	without []string    // see [steplist.List]
-	trail   []candidate // the best lists since the bound of the trials was set
+	without []string // see [steplist.List]
 
 	best     candidate // it has been played: it has the failure, and its run takes exactly its steps
 	playback           // of best
@@ -101,8 +100,7 @@ func (m *minimizer) running() bool { return m.left > 0 && !m.stuck && m.ctx.Err(
 // begin makes a list the best one, and reports whether it has the failure.
 func (m *minimizer) begin(s start) bool {
 	m.trial.Extent, m.trial.Until = s.extent, s.until
-	m.trial.Bound = s.bounds[0]
-	m.trail, m.advances = nil, s.advances
+	m.advances = s.advances
 	m.cost, m.tried = cost{length: math.MaxInt}, make(map[string]bool)
 	return m.try(s.candidate)
 }
@@ -146,9 +144,6 @@ func (m *minimizer) try(c candidate) bool {
 	}
 	m.best, m.playback = candidate{plan: c.plan, steps: steplist.StepsOf(played.taken)}, played
 	m.cost = m.costOf(c.plan, played)
-	if m.trial.Bound > 0 {
-		m.trail = append(m.trail, m.best)
-	}
 	return true
 }
 

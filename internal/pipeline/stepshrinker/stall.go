@@ -1,18 +1,13 @@
 package stepshrinker
 
 import (
-	"math"
 	"slices"
-	"sort"
 	"time"
 
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 )
-
-// A run that violates liveness goes on until its bound has passed, and each shorter list that still fails would pay for
-// that again. So trials wait less, and only their results are tested with the whole bound.
 
 func stalls(r *runner.Result) bool { return r.Violations[0].Checker == "liveness" }
 
@@ -23,7 +18,7 @@ func startsOfStall(failed *runner.Result, plans []faults.Plan, steps []steplist.
 		end := failed.Span() + beyond
 		for _, plan := range plans {
 			s := newStart(plan, before(end, steps), steplist.ListHealed, max(latest, end))
-			s.bounds, s.advances = shorterBounds(failed), true
+			s.advances = true
 			starts = append(starts, s)
 		}
 	}
@@ -64,48 +59,4 @@ func (m *minimizer) advanceLastingFaults(c candidate) candidate {
 		c.plan[i].At = afterList
 	}
 	return c
-}
-
-// shorterBounds returns the bounds for the trials of a failure, the shortest first. The last is 0, for that of the setup.
-func shorterBounds(failed *runner.Result) (bounds []time.Duration) {
-	const (
-		cheapRun = 1000        // events
-		shortest = time.Second // below that, most timeouts would look like a stall
-	)
-	for _, divisor := range []time.Duration{10, 4} {
-		bound := failed.Bound() / divisor
-		if bound >= shortest && failed.Counts.Events/uint64(divisor) >= cheapRun {
-			bounds = append(bounds, bound)
-		}
-	}
-	return append(bounds, 0)
-}
-
-// minimizeWith minimizes the best list with the first of some bounds. If the result was only slow, it goes on with the next bound from the
-// last list that really stalls.
-func (m *minimizer) minimizeWith(bounds []time.Duration) {
-	for _, next := range bounds[1:] {
-		m.minimize()
-		if m.reallyStalls(m.best) {
-			return
-		}
-		later := m.trail[1:]
-		stalling := sort.Search(len(later), func(i int) bool { return !m.reallyStalls(later[i]) })
-		last := m.trail[stalling]
-
-		m.best, m.trail, m.trial.Bound = last, nil, next
-		m.cost, m.tried = cost{length: math.MaxInt}, make(map[string]bool)
-		if !m.try(last) {
-			return
-		}
-	}
-	m.minimize()
-}
-
-// reallyStalls reports whether a list fails with the bound of the setup. That is worth a run beyond the budget.
-func (m *minimizer) reallyStalls(c candidate) bool {
-	whole := m.trial
-	whole.Extent, whole.Bound = steplist.WholeRun, 0
-	result, err := m.Executor.Try(m.ctx, m.configOf(c, &whole))
-	return err == nil && m.Fails(result)
 }
