@@ -5,10 +5,12 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"slices"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/runner"
@@ -24,6 +26,18 @@ func (sh *shrinker) try(candidates []runner.Config) (index int, ok bool) {
 // tryOne is try for one candidate.
 func (sh *shrinker) tryOne(candidate runner.Config) bool {
 	_, ok := sh.try([]runner.Config{candidate})
+	return ok
+}
+
+// tryEntries is try for the best run with each of some replacements for one entry of its plan.
+func (sh *shrinker) tryEntries(i int, replacements []faults.Entry) bool {
+	replaced := func(n int) runner.Config {
+		config := sh.best
+		config.Plan = slices.Clone(config.Plan)
+		config.Plan[i] = replacements[n]
+		return config
+	}
+	_, ok := sh.tryEach(len(replacements), replaced, sh.running)
 	return ok
 }
 

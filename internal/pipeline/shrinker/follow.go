@@ -2,11 +2,9 @@ package shrinker
 
 import (
 	"reflect"
-	"slices"
 	"time"
 
 	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
 )
 
 // Some faults count events. "The 21st sync fails" seems to need the twenty operations that sync before it. The reduction in
@@ -33,14 +31,7 @@ func (sh *shrinker) countFromLater() (changed bool) {
 		if at == 0 || timesOf(sh.best.Plan[i].Fault) < 2 {
 			continue
 		}
-		var candidates []runner.Config
-		for _, entry := range shortlyBefore(sh.best.Plan[i], at) {
-			config := sh.best
-			config.Plan = slices.Clone(config.Plan)
-			config.Plan[i] = entry
-			candidates = append(candidates, config)
-		}
-		_, ok := sh.try(candidates)
+		ok := sh.tryEntries(i, shortlyBefore(sh.best.Plan[i], at))
 		changed = changed || ok
 	}
 	return changed

@@ -167,19 +167,9 @@ func (sh *shrinker) withSize(id string, n int) runner.Config {
 // simplifyFaults replaces entries of the plan by simpler ones.
 func (sh *shrinker) simplifyFaults([]choice.Override) (smaller bool) {
 	for i := 0; i < len(sh.best.Plan) && sh.running(); {
-		var candidates []runner.Config
-		for _, simpler := range faults.Simpler(sh.best.Plan[i]) {
-			config := sh.best
-			config.Plan = slices.Clone(config.Plan)
-			config.Plan[i] = simpler
-			candidates = append(candidates, config)
-		}
-		if merged := faults.WithCrashAtPoint(sh.best.Plan, i); merged != nil {
-			config := sh.best
-			config.Plan = merged
-			candidates = append(candidates, config)
-		}
-		if _, ok := sh.try(candidates); ok {
+		merged := sh.best
+		merged.Plan = faults.WithCrashAtPoint(sh.best.Plan, i)
+		if sh.tryEntries(i, faults.Simpler(sh.best.Plan[i])) || merged.Plan != nil && sh.tryOne(merged) {
 			smaller = true
 		} else {
 			i++

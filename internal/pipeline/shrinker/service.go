@@ -90,14 +90,7 @@ func (sh *shrinker) shortenOutages() {
 				variants = append(variants, faults.Entry{At: e.At, For: length, Fault: e.Fault})
 			}
 		}
-		var candidates []runner.Config
-		for _, variant := range variants {
-			config := sh.best
-			config.Plan = slices.Clone(config.Plan)
-			config.Plan[i] = variant
-			candidates = append(candidates, config)
-		}
-		sh.try(candidates)
+		sh.tryEntries(i, variants)
 	}
 }
 
