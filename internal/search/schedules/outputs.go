@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -150,10 +149,4 @@ func (s *Search) runForOutputs(ctx context.Context, r request, p *Plain) error {
 	}
 	p.noteOutputs(found.transcript)
 	return nil
-}
-
-// Profiles returns the flags for profiles that are set. Only the run in real time writes those.
-func (b *Binary) Profiles() []string {
-	all := []string{"blockprofile", "cpuprofile", "memprofile", "mutexprofile", "trace"}
-	return slices.DeleteFunc(all, func(name string) bool { return b.Flag(name) == "" })
 }

@@ -48,21 +48,10 @@ func (p *packageTest) search(ctx context.Context, from, seeds uint64) error {
 	p.printSearch(tests, plain)
 	p.printTogether(s.Together, prose.LargeCount(s.Together.Tests, "parallel test")+" together")
 	p.printTogether(s.InSequence, prose.LargeCount(s.InSequence.Tests, "test")+" in sequence")
-	p.printOutputs(plain)
-	return nil
-}
-
-// printOutputs prints the coverage, and names the profiles that are missing.
-func (p *packageTest) printOutputs(plain *schedules.Plain) {
 	if plain.Coverage != "" {
 		fmt.Fprintln(p.out, plain.Coverage)
 	}
-	if !p.session.SkipPlain {
-		return
-	}
-	for _, name := range p.binary.Profiles() {
-		fmt.Fprintf(p.out, "note: -%s measures the run in real time, which -plain=false skips.\n", name)
-	}
+	return nil
 }
 
 // printSearch prints all but the failures that the search has found, which are printed at once.
