@@ -12,28 +12,16 @@ import (
 )
 
 // foreignOrigin returns that of the saved failure if the platform may be why a replay is another run, and otherwise nil.
-func (r savedRun) foreignOrigin(now store.Versions, sameTrace bool) *origin.Origin {
+func (r savedRun) foreignOrigin(result *runner.Result, now store.Versions) *origin.Origin {
 	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
-	if sameTrace || r.Violation == nil {
-		return nil
+	isForeign := saved.ForeignToNodes()
+	if host.Of(result.World).HasMachines() || executor.HasPrograms(result) {
+		isForeign = saved.Foreign(now.Platform)
 	}
-	if saved.Foreign(now.Platform) {
-		return &saved
-	}
-	return nil
-}
-
-// foreignOriginOfNodes is foreignOrigin for a run without real code.
-func (r savedRun) foreignOriginOfNodes(sameTrace bool) *origin.Origin {
-	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
-	if sameTrace || r.Violation == nil || !saved.ForeignToNodes() {
+	if !isForeign || result.Hash == r.TraceHash || r.Violation == nil {
 		return nil
 	}
 	return &saved
-}
-
-func hasRealCode(r *runner.Result) bool {
-	return host.Of(r.World).HasMachines() || executor.HasPrograms(r)
 }
 
 // samePrograms reports whether the programs of a run have the code of the saved ones.

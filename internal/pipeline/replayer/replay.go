@@ -129,10 +129,6 @@ const noLongerApply = "faults or choices of the saved run no longer apply"
 // compare compares a run with the saved one.
 func (r savedRun) compare(result *runner.Result) *Replay {
 	now := store.VersionsOf(result)
-	foreign := r.foreignOriginOfNodes(result.Hash == r.TraceHash)
-	if hasRealCode(result) {
-		foreign = r.foreignOrigin(now, result.Hash == r.TraceHash)
-	}
 	return &Replay{
 		Result: result, SameTrace: result.Hash == r.TraceHash,
 		SameViolation: r.matches(result.Verdict, result.Violations),
@@ -140,7 +136,7 @@ func (r savedRun) compare(result *runner.Result) *Replay {
 			!now.SamePrograms(r.Versions),
 		OtherFiles: now.OtherNativeFiles(r.Versions),
 		older:      r.Version < store.ReproVersion,
-		foreign:    foreign,
+		foreign:    r.foreignOrigin(result, now),
 
 		savedPostgres: r.Versions.Postgres,
 	}
