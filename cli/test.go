@@ -59,7 +59,7 @@ func (a *app) test(c *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	search, args, err := searchFlags(args)
+	search, args, err := searchFlags(c.Context(), args)
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/toolchain/gocmd"
 	"seedbed.example/internal/toolchain/goflags"
 )
 
@@ -57,21 +59,26 @@ func takeSwitch(args []string, name string, words ...string) (value string, rest
 }
 
 // takeSwitches sets the options of a search that need no value.
-func (s *search) takeSwitches(args []string) (rest []string, err error) {
+func (s *search) takeSwitches(ctx context.Context, args []string) (rest []string, err error) {
 	leaks, args, err := takeSwitch(args, "leaks", "ignore")
 	if err != nil {
 		return nil, err
 	}
-	keepGoing, args, err := takeSwitch(args, "keep-going")
-	if err != nil {
-		return nil, err
-	}
-	plain, args, err := takeSwitch(args, "plain")
-	if err != nil {
-		return nil, err
+	// Releases passed these two on to the tests.
+	shared := []string{"keep-going", "plain"}
+	ofTests := gocmd.TestFlags(ctx, args, shared...)
+	values := make(map[string]string)
+	for _, name := range shared {
+		if slices.Contains(ofTests, name) {
+			continue
+		}
+		values[name], args, err = takeSwitch(args, name)
+		if err != nil {
+			return nil, err
+		}
 	}
 	s.Leaks, s.IgnoreLeaks = leaks == "true", leaks == "ignore"
-	s.KeepGoing, s.SkipPlain = keepGoing == "true", plain == "false"
+	s.KeepGoing, s.SkipPlain = values["keep-going"] == "true", values["plain"] == "false"
 	failFast, _, _ := takeSwitch(args, "failfast") // go test reports a wrong one
 	if s.KeepGoing && failFast == "true" {
 		return nil, errors.New("-keep-going and -failfast contradict each other: use one of them")
@@ -95,7 +102,7 @@ func changeDirectory(args []string) (rest []string, err error) {
 }
 
 // searchFlags takes the command's own flags from those of go test.
-func searchFlags(args []string) (s search, rest []string, err error) {
+func searchFlags(ctx context.Context, args []string) (s search, rest []string, err error) {
 	if goflags.Has(args, "overlay") {
 		return s, nil, errors.New("-overlay is not possible here: the command uses this flag itself")
 	}
@@ -120,7 +127,7 @@ func searchFlags(args []string) (s search, rest []string, err error) {
 		}
 		s.seeds = cmp.Or(s.seeds, math.MaxUint64)
 	}
-	if args, err = s.takeSwitches(args); err != nil {
+	if args, err = s.takeSwitches(ctx, args); err != nil {
 		return s, nil, err
 	}
 	switch {

@@ -68,7 +68,7 @@ func run(ctx context.Context, args []string) error {
 			return fmt.Errorf("-C needs a directory: %w", err)
 		}
 	}
-	options, args, err := container.TakeFlags(args)
+	options, args, err := container.TakeFlags(ctx, args)
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,7 @@ func TestSecondCheckoutsAreShared(t *testing.T) {
 	t.Setenv("XDG_CONFIG_HOME", os.DevNull) // or the telemetry of the go command may write there after the test
 	t.Setenv("GOWORK", "off")
 	t.Chdir(filepath.Join(root, "shop"))
-	o, _, err := TakeFlags([]string{"-container-dir", "../given"})
+	o, _, err := takeFlags([]string{"-container-dir", "../given"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func TestFlags(t *testing.T) {
 		"-container-dir missing":         `"missing": want a directory that exists`,
 		"-container-env":                 "want NAME or NAME=VALUE",
 	} {
-		o, rest, err := TakeFlags(strings.Fields(args))
+		o, rest, err := takeFlags(strings.Fields(args), nil)
 		var flags []string
 		if o != nil {
 			flags = o.flags()
@@ -36,6 +36,31 @@ func TestFlags(t *testing.T) {
 		got := fmt.Sprint(flags, rest, err)
 		if !strings.Contains(got, want) {
 			t.Errorf("%s: got %s, want %s", args, got, want)
+		}
+	}
+}
+
+func TestTestsKeepTheirOwnFlags(t *testing.T) {
+	t.Chdir(tree(t, map[string]string{
+		"go.mod":      "module m\n",
+		"a/a_test.go": `package a; import "flag"; var _ = flag.Bool("container", false, "")`,
+		"b/b_test.go": `package b_test; import _ "m/c"`,
+		"c/c.go":      `package c; import "flag"; var s string; func init() { flag.StringVar(&s, "container-image", "", "") }`,
+	}))
+	t.Setenv("GOWORK", "off")
+	for args, want := range map[string]string{
+		"-run ^A$ ./a -container":             "[] [-run ^A$ ./a -container]",
+		"./a -container -container-image x":   "[-container-image x] [./a -container]",
+		"./b -container -container-image x":   "[-container] [./b -container-image x]",
+		"-container -container-image x ./...": "[-container -container-image x] [./...]",
+	} {
+		o, rest, err := TakeFlags(t.Context(), strings.Fields(args))
+		var flags []string
+		if o != nil {
+			flags = o.flags()
+		}
+		if err != nil || fmt.Sprint(flags, rest) != want {
+			t.Errorf("%s: got %v %v and the error %v, want %s", args, flags, rest, err, want)
 		}
 	}
 }
