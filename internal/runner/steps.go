@@ -54,9 +54,6 @@ func (r *run) playSteps(plan faults.Plan) {
 	default:
 		conduct.Of(w).Play(conduct.Limits{Freedoms: r.freedoms(), Until: r.longestSpan(plan), MayBeDown: mayBeDown})
 	}
-	if trial != nil && trial.Bound > 0 {
-		r.setup.Bound = trial.Bound
-	}
 	if r.extent() == steplist.ListHealed {
 		r.setup.Span, r.setup.Bound = 0, max(r.setup.Bound/10, min(r.setup.Bound, time.Second))
 	}

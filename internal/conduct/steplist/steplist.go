@@ -169,7 +169,6 @@ type Trial struct {
 	Freedoms Freedoms      // of the setup, which are costly to find out
 	Until    time.Duration // the list may go on so long, even beyond the span
 	Extent   Extent
-	Bound    time.Duration // if it is not 0, the recovery waits only so long for progress
 
 	// NotesTail goes on noting steps when the list has ended: see [Taken.InTail]. The run stays the same.
 	NotesTail bool
