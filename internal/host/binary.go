@@ -2,7 +2,6 @@ package host
 
 import (
 	"fmt"
-	"strings"
 
 	"seedbed.example/internal/engine"
 )
@@ -20,32 +19,7 @@ func (w *Host) Program(name string, c Command, otherVersions ...Command) engine.
 		a.program.call(nil)
 	})
 	a.commands = commands
-	if w.Trace() != nil {
-		w.children.Describe(name, describeVersions(commands))
-	}
 	return a.ID()
-}
-
-// describeVersions says what the versions of a program are built from.
-func describeVersions(commands []Command) string {
-	var versions []string
-	for i, c := range commands {
-		text := c.program()
-		if c.Dir != "" {
-			text += " in " + c.Dir
-		}
-		if c.Tags != "" {
-			text += fmt.Sprintf(" -tags=%q", c.Tags)
-		}
-		if c.LDFlags != "" {
-			text += fmt.Sprintf(" -ldflags=%q", c.LDFlags)
-		}
-		if len(commands) > 1 {
-			text = fmt.Sprintf("version %d is %s", i, text)
-		}
-		versions = append(versions, text)
-	}
-	return strings.Join(versions, "; ")
 }
 
 // Ended says that the program of a server has exited with 0, or returns "".

@@ -25,7 +25,6 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
@@ -181,25 +180,6 @@ func TestServerThatEndsAtOnce(t *testing.T) {
 			contains(t, r.Violations[0].Message, test.want)
 		}
 	}
-}
-
-func TestPageNamesTheBuilds(t *testing.T) {
-	s := scenarios.New("page", func(w *sim.World) scenarios.Setup {
-		next := binary("serve")
-		next.LDFlags = "-X main.version=2"
-		w.Program("a", binary("serve"), next)
-		w.Program("b", binary("serve"), next)
-		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
-	r, err := s.Run(t.Context(), runner.Config{Record: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var html strings.Builder
-	if err := (page.Page{Scenario: s, Run: r}).Write(t.Context(), &html); err != nil {
-		t.Fatal(err)
-	}
-	contains(t, html.String(), "a, b: version 0 is ./testdata/program; version 1 is ./testdata/program -ldflags=")
 }
 
 func TestRandomNumbersInFIPSMode(t *testing.T) {

@@ -23,8 +23,6 @@ type Run struct {
 	// Natives has the names of the machines on which a native program was started.
 	Natives map[string]bool
 
-	names, texts []string // see Describe
-
 	// ObstacleInC is set when a program does in C code what no simulated machine can: its main package, and what that is.
 	ObstacleInC struct{ Package, What string }
 }
@@ -75,23 +73,6 @@ func (r *Run) Builds() []Build {
 
 // Starts returns how often each Go program was started, by its name. Only those can be debugged.
 func (r *Run) Starts() map[string]int { return r.starts }
-
-// Describe notes what a program is built from.
-func (r *Run) Describe(name, text string) {
-	if i := slices.Index(r.texts, text); i >= 0 {
-		r.names[i] += ", " + name
-	} else {
-		r.names, r.texts = append(r.names, name), append(r.texts, text)
-	}
-}
-
-// Descriptions returns these notes, with one for all programs that have the same.
-func (r *Run) Descriptions() (all []string) {
-	for i, text := range r.texts {
-		all = append(all, r.names[i]+": "+text)
-	}
-	return all
-}
 
 func (r *Run) add(b Build) {
 	r.mu.Lock()

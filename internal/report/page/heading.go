@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 )
@@ -24,7 +23,6 @@ type heading struct {
 	Cause     string `json:"cause"`           // why, in one sentence, if that is known
 	Violation string `json:"violation"`       // the full messages of the first violations
 	Mistake   string `json:"mistake"`         // the planted mistake in words
-	About     string `json:"about"`           // the builds of programs
 }
 
 // timeOfViolation begins the messages of the engine. The page shows it elsewhere.
@@ -33,7 +31,7 @@ var timeOfViolation = regexp.MustCompile(`^at [0-9][0-9.hmsµn]*: `)
 func newHeading(s *runner.Scenario, r *runner.Result, headline string) heading {
 	h := heading{
 		Title: r.Scenario, Scenario: r.Scenario, Verdict: string(r.Verdict),
-		Headline: r.Reason, About: strings.Join(host.Of(r.World).Children().Descriptions(), "\n"),
+		Headline: r.Reason,
 	}
 	if r.Config.Mistake != "" {
 		h.Title += " with injected bug " + r.Config.Mistake

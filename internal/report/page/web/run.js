@@ -15,7 +15,6 @@ import { isLost, isRequest } from './words.js'
  * @property {string} cause
  * @property {string} violation
  * @property {string} mistake
- * @property {string} about
  * @property {string} [name] on the switch between the runs of a page
  * @property {number} [without] of a run without one cause: the event of the failure's line that is marked with that
  * @property {string} [recorded] of a history that no simulation has made: what was checked

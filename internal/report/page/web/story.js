@@ -201,7 +201,7 @@ export class Story {
     fill(this.#list, this.#steps.map(step => html('li', {}, step.button, this.#offer(step.line))))
     const { text, figures } = run.explanation ?? {}
     fill(this.#summary, figures && drawFigures(figures), text && html('p', {}, text))
-    const { plan, violation, about, first, last, legend, omission, contrasts = [] } = run.data
+    const { plan, violation, first, last, legend, omission, contrasts = [] } = run.data
     const routine = run.data.lines.filter(l => l.routine && !lines.includes(l)).length
     fill(this.#start, !short && [drawStates(run, 'At the start', first, true), legend && html('p', {}, legend)])
     /** @type {(title: string, text: string, open?: boolean) => HTMLElement | ''} */
@@ -211,8 +211,7 @@ export class Story {
       omission && html('p', {}, omission), drawStates(run, 'At the end', last, !short),
       contrasts.map(text => html('p', { class: 'contrast' }, withCitations(run, text))),
       folded('The whole report', violation, Boolean(run.data.recorded)),
-      folded(count(plan.length, 'injected fault'), plan.join('\n')),
-      folded('Programs', about))
+      folded(count(plan.length, 'injected fault'), plan.join('\n')))
   }
 
   /** @param {Cursor} cursor */
