@@ -46,12 +46,12 @@ type depotRules struct {
 func depotMistakes() mistake.List[depotRules] {
 	return mistake.List[depotRules]{
 		{
-			Mistake: mistake.Mistake{ID: "depot.notDurable", Summary: "the ledger stores the value in memory only", Source: "this test", FoundBy: []string{"linearizability"}},
-			Plant:   func(r *depotRules) { r.durable = false },
+			ID: "depot.notDurable", Summary: "the ledger stores the value in memory only", Source: "this test", FoundBy: []string{"linearizability"},
+			Plant: func(r *depotRules) { r.durable = false },
 		},
 		{
-			Mistake: mistake.Mistake{ID: "depot.noTimeout", Summary: "the ledger never retries a request to the copy", Source: "this test", FoundBy: []string{"liveness"}},
-			Plant:   func(r *depotRules) { r.timeout = sim.MaxTime },
+			ID: "depot.noTimeout", Summary: "the ledger never retries a request to the copy", Source: "this test", FoundBy: []string{"liveness"},
+			Plant: func(r *depotRules) { r.timeout = sim.MaxTime },
 		},
 	}
 }

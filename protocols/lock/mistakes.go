@@ -6,32 +6,26 @@ import "seedbed.example/protocols/mistake"
 func Mistakes() mistake.List[Rules] {
 	return mistake.List[Rules]{
 		{
-			Mistake: mistake.Mistake{
-				ID:      "lock.noFence",
-				Summary: "the resource accepts every token: a holder that was paused overwrites what the next holder has stored",
-				Source:  "Kleppmann, How to do distributed locking, 2016",
-				FoundBy: []string{"linearizability", "durability"},
-			},
-			Plant: func(r *Rules) { r.Accept = func(uint64, uint64) bool { return true } },
+			ID:      "lock.noFence",
+			Summary: "the resource accepts every token: a holder that was paused overwrites what the next holder has stored",
+			Source:  "Kleppmann, How to do distributed locking, 2016",
+			FoundBy: []string{"linearizability", "durability"},
+			Plant:   func(r *Rules) { r.Accept = func(uint64, uint64) bool { return true } },
 		},
 		{
-			Mistake: mistake.Mistake{
-				ID:      "lock.forgottenGrant",
-				Summary: "the lock server keeps grants in memory only: after a restart it grants a lock that is still held",
-				Source:  "Kleppmann 2016 and Sanfilippo, Is Redlock safe?, 2016",
-				FoundBy: []string{"invariants", "linearizability", "liveness"},
-			},
-			Plant: func(r *Rules) { r.PersistGrants = false },
+			ID:      "lock.forgottenGrant",
+			Summary: "the lock server keeps grants in memory only: after a restart it grants a lock that is still held",
+			Source:  "Kleppmann 2016 and Sanfilippo, Is Redlock safe?, 2016",
+			FoundBy: []string{"invariants", "linearizability", "liveness"},
+			Plant:   func(r *Rules) { r.PersistGrants = false },
 		},
 		{
-			Mistake: mistake.Mistake{
-				ID:      "lock.loadsNotFenced",
-				Summary: "only stores are fenced: an older holder stores a value after the next one has loaded, and loses it",
-				Source:  "after Kleppmann 2016, whose example has no read",
-				FoundBy: []string{"linearizability", "durability"},
-				Needs:   []mistake.Setting{{Parameter: "keys", Value: "1"}},
-			},
-			Plant: func(r *Rules) { r.FenceLoads = false },
+			ID:      "lock.loadsNotFenced",
+			Summary: "only stores are fenced: an older holder stores a value after the next one has loaded, and loses it",
+			Source:  "after Kleppmann 2016, whose example has no read",
+			FoundBy: []string{"linearizability", "durability"},
+			Needs:   []mistake.Setting{{Parameter: "keys", Value: "1"}},
+			Plant:   func(r *Rules) { r.FenceLoads = false },
 		},
 	}
 }

@@ -19,12 +19,10 @@ func Correct() *Rules { return &Rules{MayLock: func(held bool) bool { return !he
 func Mistakes() mistake.List[Rules] {
 	return mistake.List[Rules]{
 		{
-			Mistake: mistake.Mistake{
-				ID:      "lock.ignoreHolder",
-				Summary: "the server grants a lock that another client holds",
-				FoundBy: []string{"invariants"},
-			},
-			Plant: func(r *Rules) { r.MayLock = func(bool) bool { return true } },
+			ID:      "lock.ignoreHolder",
+			Summary: "the server grants a lock that another client holds",
+			FoundBy: []string{"invariants"},
+			Plant:   func(r *Rules) { r.MayLock = func(bool) bool { return true } },
 		},
 	}
 }

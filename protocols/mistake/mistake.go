@@ -15,10 +15,12 @@ type Setting struct {
 	Value     string `json:"value"`
 }
 
-// A Bug is a mistake, and the function that plants it in the rules.
+// A Bug is a [Mistake], with the function that plants it in the rules.
 type Bug[Rules any] struct {
-	Mistake
-	Plant func(*Rules) // replaces one rule
+	ID, Summary, Source string
+	FoundBy             []string
+	Needs               []Setting
+	Plant               func(*Rules) // replaces one rule
 }
 
 // A List contains the mistakes of one protocol.
@@ -40,7 +42,7 @@ func (l List[Rules]) Plant(id string, rules *Rules) bool {
 func (l List[Rules]) Mistakes() []Mistake {
 	all := make([]Mistake, len(l))
 	for i, m := range l {
-		all[i] = m.Mistake
+		all[i] = Mistake{m.ID, m.Summary, m.Source, m.FoundBy, m.Needs}
 	}
 	return all
 }
