@@ -3,13 +3,12 @@ package crdt
 import (
 	"cmp"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"seedbed.example/internal/narrate"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -55,8 +54,8 @@ type Replica struct {
 	rules   *Rules
 	env     sim.Env
 	state   state
-	archive archive  // the rest of state.Document.Tags
-	log     *wal.Log // has parts of the state: merged, they are all that must not be lost
+	archive archive     // the rest of state.Document.Tags
+	log     *stable.Log // has parts of the state: merged, they are all that must not be lost
 	gossip  sim.Timer
 	peer    int // index of the replica that got the last message
 
@@ -88,20 +87,21 @@ func (r *Replica) Start(env sim.Env) {
 		r.noted = make(map[merging]string)
 		narrate.CaptionWith(env, r.caption)
 	}
-	log, records, err := wal.Open(env.Disk(), "log")
-	for _, record := range records {
-		var part state
-		err = errors.Join(err, json.Unmarshal(record, &part))
-		r.state = r.state.merge(part, r.rules)
-		r.state.Document.Tags = r.archive.trim(r.state.Document.Tags, r.rules)
-	}
-	if err != nil {
-		env.Halt(err)
-	}
-	r.log = log
+	r.log = stable.Open(env, "log", r.redo)
 	r.peer = slices.Index(r.options.Replicas, env.ID())
 	r.gossip = env.NewTimer(r.onGossip)
 	r.gossip.Reset(r.options.Gossip)
+}
+
+// redo merges a record of the log into the state.
+func (r *Replica) redo(record []byte) error {
+	var part state
+	if err := json.Unmarshal(record, &part); err != nil {
+		return err
+	}
+	r.state = r.state.merge(part, r.rules)
+	r.state.Document.Tags = r.archive.trim(r.state.Document.Tags, r.rules)
+	return nil
 }
 
 // Receive implements [sim.Node].
@@ -140,25 +140,13 @@ func (r *Replica) execute(from sim.NodeID, m *Request) {
 // save stores what has changed on disk, and then changes the state. When the log has doubled,
 // the whole state replaces it. A disk error stops the replica.
 func (r *Replica) save(part, whole state) {
-	r.append(part)
-	err := r.log.Sync()
-	if err == nil && r.log.Doubled() {
-		err = r.log.Replace(func() { r.append(state{r.archive.complete(whole.Document), whole.Executed}) })
-	}
-	if err != nil {
-		r.env.Halt(err)
+	r.log.AppendJSON(part)
+	r.log.Sync()
+	if r.log.Outgrown(0) {
+		r.log.Replace(func() { r.log.AppendJSON(state{r.archive.complete(whole.Document), whole.Executed}) })
 	}
 	r.state.Executed = whole.Executed
 	r.change(whole.Document)
-}
-
-// append adds a state to the log.
-func (r *Replica) append(s state) {
-	record, err := json.Marshal(s)
-	if err != nil {
-		r.env.Halt(err)
-	}
-	r.log.Append(record)
 }
 
 // change replaces the document in memory. That is enough after a merge, because another

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/narrate"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -14,7 +14,7 @@ import (
 type Broker struct {
 	options Options
 	env     sim.Env
-	log     *wal.Log
+	log     *stable.Log
 	buffer  []byte
 	latest  *Produce // the last record that was stored, for the picture of the cluster
 
@@ -50,16 +50,13 @@ func (b *Broker) Start(env sim.Env) {
 	narrate.CaptionWith(env, caption)
 	b.env, b.last = env, make(map[uint64]uint64)
 	b.flush, b.expire = env.NewTimer(b.onFlush), env.NewTimer(b.onExpire)
-	log, entries, err := wal.Open(env.Disk(), "log")
-	b.check(err)
-	b.log = log
-	for i, data := range entries {
-		m, err := decode(data)
-		if err != nil {
-			env.Halt(fmt.Errorf("entry %d: %w", i+1, err))
+	b.log = stable.Open(env, "log", func(entry []byte) error {
+		m, err := decode(entry)
+		if err == nil {
+			b.apply(m)
 		}
-		b.apply(m)
-	}
+		return err
+	})
 	b.settle()
 	b.expire.Reset(b.options.Session)
 }
@@ -171,10 +168,10 @@ func (b *Broker) answer(to sim.NodeID, m sim.Message) {
 // onFlush makes the log durable. All messages that have arrived during the last sync share one.
 func (b *Broker) onFlush() {
 	if b.log.Pending() {
-		b.check(b.log.Write())
+		b.log.Write()
 		b.env.Point(logWritten)
 		if b.options.Rules.SyncFirst {
-			b.check(b.log.Sync())
+			b.log.Sync()
 		}
 		b.env.Point(logSynced)
 	}
@@ -194,13 +191,6 @@ func (b *Broker) onFlush() {
 func (b *Broker) settle() {
 	for _, p := range b.partitions {
 		p.durable = len(p.records)
-	}
-}
-
-// check stops the broker after an error: it is unknown what is on disk.
-func (b *Broker) check(err error) {
-	if err != nil {
-		b.env.Halt(err)
 	}
 }
 

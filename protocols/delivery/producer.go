@@ -6,7 +6,7 @@ import (
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -46,7 +46,8 @@ func (p *producer) start() int {
 	case AtMostOnce:
 		return len(p.source.records) // what was written before may have been sent
 	case AtLeastOnce:
-		return p.load()
+		stable.Load(p.Process, positionFile, func(r *encoding.Reader) { p.saved = int(r.Uvarint()) })
+		return p.saved
 	default:
 		return 0 // the first answer says what the broker has
 	}
@@ -97,23 +98,6 @@ func (p *producer) save() {
 	if p.options.Guarantee != AtLeastOnce || p.stored < p.saved+often {
 		return
 	}
-	if err := wal.Save(p.Disk(), positionFile, encoding.AppendUvarint(nil, uint64(p.stored))); err != nil {
-		p.Halt(err)
-	}
+	stable.Save(p.Process, positionFile, encoding.AppendUvarint(nil, uint64(p.stored)))
 	p.saved = p.stored
-}
-
-func (p *producer) load() int {
-	data, err := wal.Load(p.Disk(), positionFile)
-	if err != nil {
-		p.Halt(err)
-	}
-	if data != nil {
-		r := encoding.Reader{Data: data}
-		p.saved = int(r.Uvarint())
-		if err := r.End(); err != nil {
-			p.Halt(err)
-		}
-	}
-	return p.saved
 }

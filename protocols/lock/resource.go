@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -84,21 +84,13 @@ func (r *Resource) value(key string) *value {
 	}
 	v = &value{done: make(map[sim.NodeID]uint64)}
 	r.values[key] = v
-	data, err := wal.Load(r.env.Disk(), "value "+key)
-	if err != nil {
-		r.env.Halt(err)
-	}
-	if data != nil {
-		d := encoding.Reader{Data: data}
+	stable.Load(r.env, "value "+key, func(d *encoding.Reader) {
 		v.newest, v.found, v.text = d.Uvarint(), d.Bool(), d.Text()
 		for len(d.Data) > 0 {
 			client := sim.NodeID(d.Uvarint())
 			v.done[client] = d.Uvarint()
 		}
-		if err := d.End(); err != nil {
-			r.env.Halt(err)
-		}
-	}
+	})
 	return v
 }
 
@@ -107,9 +99,7 @@ func (r *Resource) save(key string, v *value) {
 	for _, client := range slices.Sorted(maps.Keys(v.done)) {
 		data = encoding.AppendUvarint(data, uint64(client), v.done[client])
 	}
-	if err := wal.Save(r.env.Disk(), "value "+key, data); err != nil {
-		r.env.Halt(err)
-	}
+	stable.Save(r.env, "value "+key, data)
 }
 
 // Status returns a one-line summary of the resource's state: the values with the newest tokens seen.

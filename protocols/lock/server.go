@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -55,18 +55,12 @@ func (s *Server) Start(env sim.Env) {
 	narrate.Attach(env, s.sketch)
 	narrate.CaptionWith(env, caption)
 	s.env, s.locks = env, make(map[string]*lock)
-	data, err := wal.Load(env.Disk(), "grants")
-	if err != nil {
-		env.Halt(err)
-	}
-	r := encoding.Reader{Data: data}
-	for len(r.Data) > 0 {
-		name := r.Text()
-		s.locks[name] = &lock{token: r.Uvarint(), holder: sim.NodeID(r.Uvarint()), expires: env.Elapsed() + s.options.Lease}
-	}
-	if err := r.End(); err != nil {
-		env.Halt(err)
-	}
+	stable.Load(env, "grants", func(r *encoding.Reader) {
+		for len(r.Data) > 0 {
+			name := r.Text()
+			s.locks[name] = &lock{token: r.Uvarint(), holder: sim.NodeID(r.Uvarint()), expires: env.Elapsed() + s.options.Lease}
+		}
+	})
 }
 
 // Receive implements [sim.Node].
@@ -114,9 +108,7 @@ func (s *Server) save() {
 		l := s.locks[name]
 		b = encoding.AppendUvarint(encoding.AppendText(b, name), l.token, uint64(l.holder))
 	}
-	if err := wal.Save(s.env.Disk(), "grants", b); err != nil {
-		s.env.Halt(err)
-	}
+	stable.Save(s.env, "grants", b)
 }
 
 // Status returns a one-line summary of the server's state: who was granted which lock last.

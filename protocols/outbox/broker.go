@@ -3,13 +3,12 @@ package outbox
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"time"
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -33,8 +32,7 @@ type BrokerOptions struct {
 type Broker struct {
 	options BrokerOptions
 	env     sim.Env
-	log     *wal.Log
-	records int
+	log     *stable.Log
 	queues  []*queue
 	next    uint64 // number of the next message
 }
@@ -82,16 +80,14 @@ func (b *Broker) Start(env sim.Env) {
 			b.addQueue(binding.Consumer)
 		}
 	}
-	log, payloads, err := wal.Open(env.Disk(), "broker")
-	b.must(err)
-	b.log, b.records = log, len(payloads)
-	for i, payload := range payloads {
+	b.log = stable.Open(env, "broker", func(payload []byte) error {
 		var r brokerRecord
-		if err := json.Unmarshal(payload, &r); err != nil {
-			env.Halt(fmt.Errorf("record %d: %w", i+1, err))
+		err := json.Unmarshal(payload, &r)
+		if err == nil {
+			b.apply(r)
 		}
-		b.apply(r)
-	}
+		return err
+	})
 	for _, q := range b.queues {
 		b.deliver(q)
 	}
@@ -128,7 +124,7 @@ func (b *Broker) publish(from sim.NodeID, m *Publish) {
 	r := brokerRecord{Number: b.next, Message: &m.Message}
 	b.append(r)
 	b.env.Point(messageWritten)
-	b.must(b.log.Sync())
+	b.log.Sync()
 	b.env.Point(messageSynced)
 	b.apply(r)
 	b.env.Send(from, &Published{m.ID})
@@ -227,40 +223,25 @@ func (b *Broker) scheduleRedelivery(q *queue) {
 
 // append writes a record without a sync.
 func (b *Broker) append(r brokerRecord) {
-	b.logRecord(r)
-	b.must(b.log.Write())
-}
-
-// logRecord appends a record to the log's buffer.
-func (b *Broker) logRecord(r brokerRecord) {
-	payload, err := json.Marshal(r)
-	b.must(err)
-	b.log.Append(payload)
-	b.records++
+	b.log.AppendJSON(r)
+	b.log.Write()
 }
 
 // compact replaces a long log by one with the pending messages, if they are at
 // most half of it. It stores the next number too, so that a delayed
 // acknowledgement never matches a later message.
 func (b *Broker) compact() {
-	if b.records < 2*b.Pending() || b.records < b.options.Compacts && !b.env.Buggify(compactEarly) {
+	if b.log.Len() < 2*b.Pending() || b.log.Len() < b.options.Compacts && !b.env.Buggify(compactEarly) {
 		return
 	}
-	b.must(b.log.Replace(func() {
-		b.records = 0
-		b.logRecord(brokerRecord{Next: b.next})
+	b.log.Replace(func() {
+		b.log.AppendJSON(brokerRecord{Next: b.next})
 		for _, q := range b.queues {
 			for i := range q.pending {
-				b.logRecord(brokerRecord{Number: q.pending[i].number, Message: &q.pending[i].message, To: q.consumer})
+				b.log.AppendJSON(brokerRecord{Number: q.pending[i].number, Message: &q.pending[i].message, To: q.consumer})
 			}
 		}
-	}))
-}
-
-func (b *Broker) must(err error) {
-	if err != nil {
-		b.env.Halt(err)
-	}
+	})
 }
 
 // Pending returns the number of unacknowledged messages. A message counts once

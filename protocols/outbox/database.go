@@ -2,10 +2,9 @@ package outbox
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )
@@ -69,12 +68,11 @@ type Database struct {
 	host  Host
 	rules *Rules
 	state State
-	log   *wal.Log
+	log   *stable.Log
 
 	inbox        inbox
 	rows         []Message // the outbox, in order
 	lastIDs      []ID      // the last message of each topic
-	records      int       // in the log
 	compactAfter int       // minimum number of records
 	onEnqueue    func()    // called when the outbox has new messages, unless nil
 	explains     bool      // it also notes its routine decisions
@@ -91,18 +89,14 @@ func OpenDatabase(host Host, state State, rules *Rules, compacts int) *Database 
 		compacts = 64
 	}
 	d := &Database{host: host, rules: rules, state: state, compactAfter: compacts}
-	log, payloads, err := wal.Open(host.Disk(), logName)
-	if err != nil {
-		host.Halt(err)
-	}
-	d.log, d.records = log, len(payloads)
-	for i, payload := range payloads {
+	d.log = stable.Open(host, logName, func(payload []byte) error {
 		var r Record
-		if err := json.Unmarshal(payload, &r); err != nil {
-			host.Halt(fmt.Errorf("record %d: %w", i+1, err))
+		err := json.Unmarshal(payload, &r)
+		if err == nil {
+			d.apply(r)
 		}
-		d.apply(r)
-	}
+		return err
+	})
 	return d
 }
 
@@ -117,7 +111,7 @@ func (d *Database) Commit(tx Transaction) {
 		d.noteRecord(r, record)
 		d.append(record)
 		d.host.Point(transactionWritten)
-		d.must(d.log.Sync())
+		d.log.Sync()
 		d.host.Point(transactionSynced)
 	}
 	rows := r.Rows
@@ -224,25 +218,16 @@ func (d *Database) enqueue(rows []Message) {
 
 // append writes a record without a sync.
 func (d *Database) append(r Record) {
-	d.record(r)
-	d.must(d.log.Write())
-}
-
-// record appends a record to the log's buffer.
-func (d *Database) record(r Record) {
-	payload, err := json.Marshal(r)
-	d.must(err)
-	d.log.Append(payload)
-	d.records++
+	d.log.AppendJSON(r)
+	d.log.Write()
 }
 
 // compact replaces a long log by a snapshot.
 func (d *Database) compact() {
-	if !d.log.Doubled() || d.records < d.compactAfter && !d.host.Buggify(compactEarly) {
+	if !d.log.Outgrown(0) || d.log.Len() < d.compactAfter && !d.host.Buggify(compactEarly) {
 		return
 	}
-	d.records = 0
-	d.must(d.log.Replace(func() { d.record(Record{Base: &base{d.state.Snapshot(), d.inbox, d.rows, d.lastIDs}}) }))
+	d.log.Replace(func() { d.log.AppendJSON(Record{Base: &base{d.state.Snapshot(), d.inbox, d.rows, d.lastIDs}}) })
 }
 
 func (d *Database) must(err error) {

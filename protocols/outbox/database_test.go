@@ -195,9 +195,7 @@ func TestInvalidRecordStopsServer(t *testing.T) {
 	w.RunFor(time.Second)
 	log := w.Node(id).(*server).db.log
 	log.Append([]byte("no record"))
-	if err := log.Sync(); err != nil {
-		t.Fatal(err)
-	}
+	log.Sync()
 	w.RunFor(time.Second)
 	w.Crash(id)
 	w.Restart(id)

@@ -5,8 +5,8 @@ import (
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/protocols/rpc"
-	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 )
 
@@ -32,15 +32,9 @@ func (c *Coordinator) Start(env sim.Env) {
 	narrate.Attach(env, c.sketch)
 	c.env, c.request = env, rpc.NewRequest(env, c.options.waits(env), nil)
 	c.known, c.resize.Servers = c.options.first(), c.options.Servers[:c.options.First]
-	data, err := wal.Load(env.Disk(), "map")
-	if err == nil && data != nil {
-		r := encoding.Reader{Data: data}
-		c.known, c.move, c.resize = readMap(&r), readMove(&r), Resize{r.Uvarint(), encoding.ReadList[sim.NodeID](&r)}
-		err = r.End()
-	}
-	if err != nil {
-		env.Halt(err)
-	}
+	stable.Load(env, "map", func(r *encoding.Reader) {
+		c.known, c.move, c.resize = readMap(r), readMove(r), Resize{r.Uvarint(), encoding.ReadList[sim.NodeID](r)}
+	})
 	c.plan()
 	if c.move.Number > 0 {
 		c.give()
@@ -50,9 +44,7 @@ func (c *Coordinator) Start(env sim.Env) {
 func (c *Coordinator) save() {
 	data := encoding.AppendUvarint(appendMove(appendMap(nil, c.known), c.move), c.resize.Number)
 	data = encoding.AppendList(data, c.resize.Servers)
-	if err := wal.Save(c.env.Disk(), "map", data); err != nil {
-		c.env.Halt(err)
-	}
+	stable.Save(c.env, "map", data)
 }
 
 // Receive implements [sim.Node].

@@ -77,10 +77,7 @@ func (s *Server) Start(env sim.Env) {
 	s.env = env
 	first := state{known: s.options.first(), change: 1} // a new owner that has all changes up to 0 has none
 	first.owned = first.known.Shards.of(env.ID())
-	var err error
-	if s.store, err = openStore(env.Disk(), first, s.options.Assignment.Position); err != nil {
-		env.Halt(err)
-	}
+	s.store = openStore(env, first, s.options.Assignment.Position)
 	s.again, s.waits = env.NewTimer(s.copy), s.options.waits(env)
 	s.ownershipChanged()
 	if s.handed != nil {
@@ -182,11 +179,7 @@ func existing(records []*Record) []*Record {
 }
 
 // sync makes all changes durable. A disk error stops the server.
-func (s *Server) sync() {
-	if err := s.store.sync(s.options.Compact); err != nil {
-		s.env.Halt(err)
-	}
-}
+func (s *Server) sync() { s.store.sync(s.options.Compact) }
 
 // ownershipChanged records which shards the server owns.
 func (s *Server) ownershipChanged() {

@@ -6,9 +6,8 @@ import (
 	"strings"
 
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
-	"seedbed.example/storage"
 )
 
 // A Record is what a server has of a key.
@@ -56,9 +55,8 @@ type state struct {
 // changes of both; the last of each record is the valid one.
 type store struct {
 	state
-	log     *wal.Log
+	log     *stable.Log
 	records []*Record // sorted by position, and then by key
-	logged  int       // entries in the log
 	entry   []byte
 }
 
@@ -70,14 +68,9 @@ const (
 )
 
 // openStore reads a store from disk. If there is none, it has this state.
-func openStore(disk storage.Disk, first state, position func(key string) string) (*store, error) {
+func openStore(host stable.Host, first state, position func(key string) string) *store {
 	s := &store{state: first}
-	log, entries, err := wal.Open(disk, "log", appendState(nil, &first))
-	if err != nil {
-		return nil, err
-	}
-	s.log, s.logged = log, len(entries)
-	for i, entry := range entries {
+	redo := func(entry []byte) error {
 		r := encoding.Reader{Data: entry}
 		switch r.Uvarint() {
 		case recordEntry:
@@ -89,11 +82,10 @@ func openStore(disk storage.Disk, first state, position func(key string) string)
 		case dropEntry:
 			s.remove(Span{r.Text(), r.Text()})
 		}
-		if err := r.End(); err != nil {
-			return nil, fmt.Errorf("entry %d of the log: %w", i+1, err)
-		}
+		return r.End()
 	}
-	return s, nil
+	s.log = stable.Open(host, "log", redo, appendState(nil, &first))
+	return s
 }
 
 // at returns the index of a key, or where it would be.
@@ -148,17 +140,16 @@ func (s *store) keepState() { s.append(appendState(s.entry[:0], &s.state)) }
 func (s *store) append(entry []byte) {
 	s.log.Append(entry)
 	s.entry = entry
-	s.logged++
 }
 
 // sync makes all changes durable. If the log has more than spare obsolete entries, it
 // writes a new one.
-func (s *store) sync(spare int) error {
-	if s.logged-len(s.records) <= spare || !s.log.Doubled() {
-		return s.log.Sync()
+func (s *store) sync(spare int) {
+	if !s.log.Outgrown(len(s.records) + spare) {
+		s.log.Sync()
+		return
 	}
-	return s.log.Replace(func() {
-		s.logged = 0
+	s.log.Replace(func() {
 		s.keepState()
 		for _, r := range s.records {
 			s.append(appendRecord(s.entry[:0], r))

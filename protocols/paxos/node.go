@@ -8,8 +8,8 @@ import (
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/internal/batch"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/protocols/tally"
-	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -49,7 +49,7 @@ type Node struct {
 	id       sim.NodeID
 	heard    bool           // env keeps what is logged
 	jitter   *choice.Stream // for CatchUp
-	log      *wal.Log
+	log      *stable.Log
 	record   []byte // scratch
 
 	decrees map[string]*decree
@@ -123,9 +123,7 @@ func (n *Node) Start(env sim.Env) {
 	n.heard = !narrate.DiscardsLog(env)
 	n.jitter = env.Rand("catch up")
 	n.decrees = make(map[string]*decree)
-	if err := n.recover(); err != nil {
-		env.Halt(err)
-	}
+	n.recover()
 }
 
 // decree returns the state of a decree, and creates it if necessary.

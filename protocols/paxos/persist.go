@@ -1,10 +1,8 @@
 package paxos
 
 import (
-	"fmt"
-
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )
 
@@ -24,38 +22,29 @@ func (n *Node) persist(sync bool) {
 	if !n.log.Pending() {
 		return
 	}
-	err := n.log.Write()
-	if err == nil && sync {
-		n.env.Point(recordsWritten)
-		err = n.log.Sync()
-	}
-	if err != nil {
-		n.env.Halt(err)
-	}
+	n.log.Write()
 	if sync {
+		n.env.Point(recordsWritten)
+		n.log.Sync()
 		n.env.Point(recordsSynced)
 	}
 }
 
 // recover reads the log. The chosen values are not in it; a server that has
 // accepted a proposal asks the others.
-func (n *Node) recover() error {
-	log, records, err := wal.Open(n.env.Disk(), logName)
-	if err != nil {
-		return err
-	}
-	n.log = log
+func (n *Node) recover() {
 	var found []*decree
-	for i, record := range records {
+	n.log = stable.Open(n.env, logName, func(record []byte) error {
 		name, state, err := decode(record)
 		if err != nil {
-			return fmt.Errorf("write-ahead log, record %d: %w", i+1, err)
+			return err
 		}
 		if n.decrees[name] == nil {
 			found = append(found, n.decree(name))
 		}
 		n.decrees[name].durable = state
-	}
+		return nil
+	})
 	for _, d := range found {
 		if n.heard {
 			n.env.Log("%s: recovers: last round %d, promised %v, %v", d.name, d.round, d.promised, d.accepted)
@@ -65,7 +54,6 @@ func (n *Node) recover() error {
 			n.scheduleCatchUp(d)
 		}
 	}
-	return nil
 }
 
 func (s *durable) encode(b []byte, name string) []byte {

@@ -82,10 +82,7 @@ func (n *Node) Start(env sim.Env) {
 	narrate.Attach(env, n.sketch)
 	n.env = env
 	n.heard = !narrate.DiscardsLog(env)
-	var err error
-	if n.data, err = openStore(env.Disk(), env.ID()); err != nil {
-		env.Halt(err)
-	}
+	n.data = openStore(env, env.ID())
 	n.peer = slices.Index(n.options.Nodes, env.ID())
 	n.exchange = env.NewTimer(n.onExchange)
 	n.exchange.Reset(n.options.Exchange)
@@ -165,13 +162,8 @@ func (n *Node) merge(at place, o Object) {
 func (n *Node) store(at place, o Object, client sim.NodeID, number uint64) {
 	n.latest = at.key
 	_, known := n.data.find(at)
-	err := n.data.put(at, o, client, number)
-	if err == nil {
-		err = n.data.compact(n.options.Compact)
-	}
-	if err != nil {
-		n.env.Halt(err)
-	}
+	n.data.put(at, o, client, number)
+	n.data.compact(n.options.Compact)
 	if !n.options.LastWriterWins {
 		n.env.Sometimes("a key has siblings", len(o.Values()) > 1)
 	}

@@ -2,14 +2,12 @@ package dynamo
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
-	"seedbed.example/storage"
 )
 
 const logFile = "wal"
@@ -32,14 +30,13 @@ type entry struct {
 // A store has what a node knows, in memory and on disk. All changes are durable when a
 // method returns.
 type store struct {
-	log     *wal.Log
+	log     *stable.Log
 	entries []entry // sorted by place
 	// Known is what the node has seen of all its keys. It knows that a version is
 	// obsolete if known covers it and the node doesn't have it.
 	known    Context
 	requests map[sim.NodeID]uint64 // the number of each client's last write
 	starts   uint64                // how often the node has started
-	records  int                   // in the log
 	record   []byte
 }
 
@@ -50,28 +47,21 @@ const (
 )
 
 // openStore reads the store of a node from its disk, and counts the start.
-func openStore(disk storage.Disk, self sim.NodeID) (*store, error) {
-	log, records, err := wal.Open(disk, logFile)
-	if err != nil {
-		return nil, err
-	}
-	s := &store{log: log, requests: make(map[sim.NodeID]uint64), records: len(records)}
-	for i, record := range records {
-		if err := s.load(record, self); err != nil {
-			return nil, fmt.Errorf("record %d of log %s: %w", i+1, logFile, err)
-		}
-	}
+func openStore(host stable.Host, self sim.NodeID) *store {
+	s := &store{requests: make(map[sim.NodeID]uint64)}
+	s.log = stable.Open(host, logFile, func(record []byte) error { return s.load(record, self) })
 	s.starts++
 	s.appendState()
-	return s, log.Sync()
+	s.log.Sync()
+	return s
 }
 
 // put stores an object, and the number of the client's write that has changed it, if it
 // was one.
-func (s *store) put(at place, o Object, client sim.NodeID, number uint64) error {
+func (s *store) put(at place, o Object, client sim.NodeID, number uint64) {
 	s.set(at, o, client, number)
 	s.appendObject(at, o, client, number)
-	return s.log.Sync()
+	s.log.Sync()
 }
 
 func (s *store) set(at place, o Object, client sim.NodeID, number uint64) {
@@ -106,12 +96,11 @@ func (s *store) remove(obsolete func(e entry) bool) {
 
 // compact replaces the log by one with a record for each object, if it has more than
 // spare outdated records and has doubled since the last time.
-func (s *store) compact(spare int) error {
-	if s.records-len(s.entries)-1 <= spare || !s.log.Doubled() {
-		return nil
+func (s *store) compact(spare int) {
+	if !s.log.Outgrown(1 + len(s.entries) + spare) {
+		return
 	}
-	s.records = 0
-	return s.log.Replace(func() {
+	s.log.Replace(func() {
 		s.appendState()
 		for _, e := range s.entries {
 			s.appendObject(e.place, e.Object, 0, 0)
@@ -140,7 +129,6 @@ func (s *store) appendObject(at place, o Object, client sim.NodeID, number uint6
 
 func (s *store) append(record []byte) {
 	s.record = record
-	s.records++
 	s.log.Append(record)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
+	"seedbed.example/storage"
 )
 
 // A node that crashes keeps all that it has stored, whether the log was compacted or not.
@@ -17,27 +18,20 @@ func TestStoreSurvivesCrash(t *testing.T) {
 		w := sim.NewWorld(sim.Options{Disk: protocoltest.LoseUnsynced})
 		var want *store
 		id := w.Go("node", func(p *sim.Process) {
-			s, err := openStore(p.Disk(), 2)
-			for i := uint64(1); i <= 30 && err == nil; i++ {
+			s := openStore(p, 2)
+			for i := uint64(1); i <= 30; i++ {
 				at := place{sim.NodeID(i % 2), []string{"x", "y", "z"}[i%3]}
 				clock := Clock{{1, 7}, {2, i}}
 				o := Object{Context{clock, 100 + i}, []Version{{Dot{1, 7}, 3, "old", false}, {Dot{2, i}, 100 + i, "", true}}}
 				s.known.Clock = s.known.Clock.join(Clock{{2, i}})
-				if err = s.put(at, o, sim.NodeID(5+i%2), i); err == nil {
-					err = s.compact(spare)
-				}
-			}
-			if err != nil {
-				t.Error(err)
+				s.put(at, o, sim.NodeID(5+i%2), i)
+				s.compact(spare)
 			}
 			want = s
 		})
 		w.RunFor(sim.MaxTime)
 		w.Crash(id)
-		found, err := openStore(w.Disk(id), 2)
-		if err != nil {
-			t.Fatal(err)
-		}
+		found := openStore(testHost{t, w.Disk(id)}, 2)
 		if diff := cmp.Diff(want.entries, found.entries, cmp.AllowUnexported(entry{}, place{})); diff != "" {
 			t.Errorf("spare %d: objects (-before +after):\n%s", spare, diff)
 		}
@@ -47,8 +41,8 @@ func TestStoreSurvivesCrash(t *testing.T) {
 		if found.starts != 2 || found.requests[5] != 30 || found.requests[6] != 29 {
 			t.Errorf("spare %d: %d starts, last requests %v", spare, found.starts, found.requests)
 		}
-		if limit := max(6+1+spare, 2*(6+1)) + 1; found.records > limit {
-			t.Errorf("spare %d: %d records, want at most %d", spare, found.records, limit)
+		if limit := max(6+1+spare, 2*(6+1)) + 1; found.log.Len() > limit {
+			t.Errorf("spare %d: %d records, want at most %d", spare, found.log.Len(), limit)
 		}
 	}
 }
@@ -59,19 +53,14 @@ func TestLogDoublesBeforeCompaction(t *testing.T) {
 	w := sim.NewWorld(sim.Options{})
 	replaced := 0
 	w.Go("node", func(p *sim.Process) {
-		s, err := openStore(p.Disk(), 1)
-		for i := uint64(1); i <= keys*rounds && err == nil; i++ {
-			err = s.put(place{key: fmt.Sprint(i % keys)}, Object{Context: Context{Clock{{1, i}}, i}}, 0, 0)
-			before := s.records
-			if err == nil {
-				err = s.compact(10)
-			}
-			if s.records < before {
+		s := openStore(p, 1)
+		for i := uint64(1); i <= keys*rounds; i++ {
+			s.put(place{key: fmt.Sprint(i % keys)}, Object{Context: Context{Clock{{1, i}}, i}}, 0, 0)
+			before := s.log.Len()
+			s.compact(10)
+			if s.log.Len() < before {
 				replaced++
 			}
-		}
-		if err != nil {
-			t.Error(err)
 		}
 	})
 	w.RunFor(sim.MaxTime)
@@ -91,3 +80,12 @@ func FuzzLoad(f *testing.F) {
 		}
 	})
 }
+
+// A testHost is a disk outside of a simulation. An error fails the test.
+type testHost struct {
+	t    *testing.T
+	disk storage.Disk
+}
+
+func (h testHost) Disk() storage.Disk { return h.disk }
+func (h testHost) Halt(err error)     { h.t.Fatal(err) }

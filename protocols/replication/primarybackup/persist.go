@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"seedbed.example/protocols/encoding"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/protocols/replog"
-	"seedbed.example/protocols/wal"
 	"seedbed.example/sim"
 )
 
@@ -14,23 +14,15 @@ import (
 const viewName = "view"
 
 // recover reads the view from disk.
-func (s *ViewService) recover() error {
+func (s *ViewService) recover() {
 	s.view = s.options.firstView()
-	saved, err := wal.Load(s.env.Disk(), viewName)
-	if err != nil || saved == nil {
-		return err
-	}
-	r := encoding.Reader{Data: saved}
-	s.acknowledged, s.view = r.Bool(), readView(&r)
-	return r.End()
+	stable.Load(s.env, viewName, func(r *encoding.Reader) { s.acknowledged, s.view = r.Bool(), readView(r) })
 }
 
 // save stores the view, before any replica learns it.
 func (s *ViewService) save() {
 	b := appendView(encoding.AppendUvarint(nil, encoding.Bool(s.acknowledged)), s.view)
-	if err := wal.Save(s.env.Disk(), viewName, b); err != nil {
-		s.env.Halt(err)
-	}
+	stable.Save(s.env, viewName, b)
 }
 
 // A replica stores its log, the saved state before the log, and metadata: the

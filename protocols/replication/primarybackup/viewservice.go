@@ -43,9 +43,7 @@ func NewViewService(options Options) *ViewService {
 func (s *ViewService) Start(env sim.Env) {
 	narrate.Attach(env, s.sketch)
 	s.env = env
-	if err := s.recover(); err != nil {
-		env.Halt(err)
-	}
+	s.recover()
 	env.Log("recovers %v", s.view)
 	s.replicas = make([]pinged, slices.Max(s.options.Replicas)+1)
 	s.tick = env.NewTimer(s.onTick)

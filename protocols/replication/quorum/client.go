@@ -31,10 +31,7 @@ type Client struct {
 // stores the writer's incarnation on the process's disk, and stops the process
 // if that fails.
 func NewClient(p *sim.Process, replicas []sim.NodeID, rules *Rules) *Client {
-	incarnation, err := nextIncarnation(p.Disk())
-	if err != nil {
-		p.Halt(err)
-	}
+	incarnation := nextIncarnation(p)
 	if rules == nil {
 		rules = Correct()
 	}

@@ -81,13 +81,8 @@ func (r *Replica) Start(env sim.Env) {
 	narrate.Attach(env, r.sketch)
 	r.env = env
 	r.heard = !narrate.DiscardsLog(env)
-	var err error
-	if r.data, err = openStore(env.Disk()); err != nil {
-		env.Halt(err)
-	}
-	if r.incarnation, err = nextIncarnation(env.Disk()); err != nil {
-		env.Halt(err)
-	}
+	r.data = openStore(env)
+	r.incarnation = nextIncarnation(env)
 	for _, version := range r.data.versions { //seedbed:allow a maximum does not depend on the order
 		r.newest = max(r.newest, version.Number)
 	}
@@ -143,18 +138,13 @@ func (r *Replica) put(from sim.NodeID, m *Put) {
 // store writes a version to disk. A disk error stops the replica.
 func (r *Replica) store(key string, version Version) {
 	r.newest = max(r.newest, version.Number)
-	err := r.data.set(key, version)
-	if err == nil && r.rules.SyncBeforeAck {
+	r.data.set(key, version)
+	if r.rules.SyncBeforeAck {
 		r.env.Point(versionWritten)
-		err = r.data.log.Sync()
+		r.data.log.Sync()
 	}
-	if err == nil {
-		r.env.Point(versionTaken)
-		err = r.data.compact(r.options.Compact)
-	}
-	if err != nil {
-		r.env.Halt(err)
-	}
+	r.env.Point(versionTaken)
+	r.data.compact(r.options.Compact)
 	if r.options.Observer != nil {
 		r.options.Observer.Stored(r.env.ID(), key, version)
 	}

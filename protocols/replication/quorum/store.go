@@ -1,14 +1,12 @@
 package quorum
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"seedbed.example/protocols/encoding"
-	"seedbed.example/protocols/wal"
+	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
-	"seedbed.example/storage"
 )
 
 // logFile is a log of versions. The last record of a key is the valid one.
@@ -16,35 +14,29 @@ const logFile = "wal"
 
 // A store has the versions of a replica, in memory and on disk.
 type store struct {
-	log      *wal.Log
+	log      *stable.Log
 	versions map[string]Version
-	records  int // in the log
 	record   []byte
 }
 
 // openStore reads the store from disk.
-func openStore(disk storage.Disk) (*store, error) {
-	log, records, err := wal.Open(disk, logFile)
-	if err != nil {
-		return nil, err
-	}
-	s := &store{log: log, versions: make(map[string]Version), records: len(records)}
-	for i, record := range records {
+func openStore(host stable.Host) *store {
+	s := &store{versions: make(map[string]Version)}
+	s.log = stable.Open(host, logFile, func(record []byte) error {
 		key, version, err := decode(record)
-		if err != nil {
-			return nil, fmt.Errorf("record %d of log %s: %w", i+1, logFile, err)
+		if err == nil {
+			s.versions[key] = version
 		}
-		s.versions[key] = version
-	}
-	return s, nil
+		return err
+	})
+	return s
 }
 
 // set writes a version without a sync: a crash may still lose it.
-func (s *store) set(key string, version Version) error {
+func (s *store) set(key string, version Version) {
 	s.versions[key] = version
-	s.records++
 	s.append(key, version)
-	return s.log.Write()
+	s.log.Write()
 }
 
 func (s *store) append(key string, version Version) {
@@ -54,12 +46,11 @@ func (s *store) append(key string, version Version) {
 
 // compact replaces the log by one with a record for each key, if it has more
 // than spare outdated records and has doubled since the last time.
-func (s *store) compact(spare int) error {
-	if s.records-len(s.versions) <= spare || !s.log.Doubled() {
-		return nil
+func (s *store) compact(spare int) {
+	if !s.log.Outgrown(len(s.versions) + spare) {
+		return
 	}
-	s.records = len(s.versions)
-	return s.log.Replace(func() {
+	s.log.Replace(func() {
 		for _, key := range slices.Sorted(maps.Keys(s.versions)) {
 			s.append(key, s.versions[key])
 		}

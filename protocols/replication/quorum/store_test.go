@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/dev/protocoltest"
 	"seedbed.example/sim"
+	"seedbed.example/storage"
 )
 
 // onDisk runs f in a process and returns the process's ID.
@@ -28,32 +29,25 @@ func TestSyncedVersionsSurviveCrashAndCompaction(t *testing.T) {
 		w := sim.NewWorld(sim.Options{Disk: protocoltest.LoseUnsynced})
 		want := make(map[string]Version)
 		id := onDisk(t, w, func(p *sim.Process) {
-			s, err := openStore(p.Disk())
+			s := openStore(p)
 			for i := range 50 {
 				key := fmt.Sprint("key", i%4)
 				want[key] = Version{Timestamp{uint64(i + 1), Writer{sim.NodeID(i), 3}}, fmt.Sprint("value", i)}
-				for _, step := range []func() error{
-					func() error { return err },
-					func() error { return s.set(key, want[key]) },
-					func() error { return s.log.Sync() },
-					func() error { return s.compact(spare) },
-				} {
-					if err := step(); err != nil {
-						t.Fatal(err)
-					}
-				}
-				if outdated, limit := s.records-len(s.versions), max(spare, len(s.versions)); outdated > limit {
+				s.set(key, want[key])
+				s.log.Sync()
+				s.compact(spare)
+				if outdated, limit := s.log.Len()-len(s.versions), max(spare, len(s.versions)); outdated > limit {
 					t.Errorf("%d outdated records, want at most %d", outdated, limit)
 				}
 			}
 		})
 		w.Crash(id)
-		found, err := openStore(w.Disk(id))
-		if err != nil || fmt.Sprint(found.versions) != fmt.Sprint(want) {
-			t.Errorf("spare %d: found %v, %v, want %v", spare, found.versions, err, want)
+		found := openStore(testHost{t, w.Disk(id)})
+		if fmt.Sprint(found.versions) != fmt.Sprint(want) {
+			t.Errorf("spare %d: found %v, want %v", spare, found.versions, want)
 		}
-		if limit := len(want) + max(spare, len(want)); found.records > limit {
-			t.Errorf("spare %d: %d records, want at most %d", spare, found.records, limit)
+		if limit := len(want) + max(spare, len(want)); found.log.Len() > limit {
+			t.Errorf("spare %d: %d records, want at most %d", spare, found.log.Len(), limit)
 		}
 	}
 }
@@ -64,19 +58,14 @@ func TestLogDoublesBeforeCompaction(t *testing.T) {
 	w := sim.NewWorld(sim.Options{})
 	replaced := 0
 	onDisk(t, w, func(p *sim.Process) {
-		s, err := openStore(p.Disk())
-		for i := uint64(1); i <= keys*rounds && err == nil; i++ {
-			err = s.set(fmt.Sprint(i%keys), Version{Timestamp{i, Writer{1, 1}}, "value"})
-			before := s.records
-			if err == nil {
-				err = s.compact(10)
-			}
-			if s.records < before {
+		s := openStore(p)
+		for i := uint64(1); i <= keys*rounds; i++ {
+			s.set(fmt.Sprint(i%keys), Version{Timestamp{i, Writer{1, 1}}, "value"})
+			before := s.log.Len()
+			s.compact(10)
+			if s.log.Len() < before {
 				replaced++
 			}
-		}
-		if err != nil {
-			t.Error(err)
 		}
 	})
 	if replaced < rounds/2 || replaced > rounds {
@@ -88,10 +77,7 @@ func TestIncarnationsAreCounted(t *testing.T) {
 	w := sim.NewWorld(sim.Options{Disk: protocoltest.LoseUnsynced})
 	var incarnations []uint64
 	id := w.Go("process", func(p *sim.Process) {
-		incarnation, err := nextIncarnation(p.Disk())
-		if err != nil {
-			t.Error(err)
-		}
+		incarnation := nextIncarnation(p)
 		incarnations = append(incarnations, incarnation)
 	})
 	for range 3 {
@@ -132,3 +118,12 @@ func TestTruncatedRecordIsRejected(t *testing.T) {
 		}
 	}
 }
+
+// A testHost is a disk outside of a simulation. An error fails the test.
+type testHost struct {
+	t    *testing.T
+	disk storage.Disk
+}
+
+func (h testHost) Disk() storage.Disk { return h.disk }
+func (h testHost) Halt(err error)     { h.t.Fatal(err) }
