@@ -36,7 +36,7 @@ func (a *app) comparisonCommand(one compare.Comparison) *cobra.Command {
 				a.print(report.JSON)
 				return nil
 			}
-			report.Print(compare.Printer{Out: a.out, Bold: a.paint.Bold.Sprint, Rows: func(rows []compare.Row) {
+			report.Print(compare.Printer{Out: a.out, Rows: func(rows []compare.Row) {
 				a.printRows(each(rows, func(r compare.Row) row { return row{r.Name, r.Text} }))
 			}})
 			return nil

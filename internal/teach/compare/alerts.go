@@ -3,9 +3,8 @@ package compare
 import (
 	"cmp"
 	"fmt"
-	"slices"
+	"io"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"seedbed.example/sim/choice"
@@ -101,10 +100,13 @@ type AlertResult struct {
 	FalseAlarms int           `json:"falseAlarms"`      // pages without such an incident
 	Days        []int         `json:"days"`             // pages on each day
 	After       time.Duration `json:"afterNanoseconds"` // mean time from the beginning of an incident that was found to its page
+
+	spent []int // see [failedByDay]
 }
 
 // RunAlert runs an alert over a month.
-func RunAlert(a Alert, seed uint64) AlertResult {
+func RunAlert(a Alert, seed uint64, set Settings) AlertResult {
+	scale := float64(set.of(alertsThreshold)) / 100
 	failed, all := failures(seed)
 	sums := make([]int, month+1) // of the minutes before
 	for i, n := range failed {
@@ -115,7 +117,7 @@ func RunAlert(a Alert, seed uint64) AlertResult {
 			exceeded := true
 			for _, w := range windows {
 				begin := max(minute+1-w.Minutes, 0)
-				exceeded = exceeded && float64(sums[minute+1]-sums[begin]) > w.Rate*float64(allowed*w.Minutes)
+				exceeded = exceeded && float64(sums[minute+1]-sums[begin]) > scale*w.Rate*float64(allowed*w.Minutes)
 			}
 			if exceeded {
 				return true
@@ -123,7 +125,7 @@ func RunAlert(a Alert, seed uint64) AlertResult {
 		}
 		return false
 	}
-	r := AlertResult{Alert: a.Name, Days: make([]int, month/day)}
+	r := AlertResult{Alert: a.Name, Days: make([]int, month/day), spent: failedByDay(failed)}
 	paged := make(map[*Incident]int) // the minute of the page
 	firing := false
 	for minute := range month {
@@ -160,9 +162,8 @@ func RunAlert(a Alert, seed uint64) AlertResult {
 	return r
 }
 
-// FailedByDay returns how many requests failed on each day of the month, in percent of what may fail in the whole month.
-func FailedByDay(seed uint64) []int {
-	failed, _ := failures(seed)
+// failedByDay returns how many requests failed on each day of the month, in percent of what may fail in the whole month.
+func failedByDay(failed []int) []int {
 	days := make([]int, month/day)
 	for minute, n := range failed {
 		days[minute/day] += n
@@ -184,29 +185,23 @@ func alertsComparison() Comparison {
 	const setup = `A service promises that 99.9% of its requests succeed in 30 days. The 0.1% that may fail are its error budget. At a burn rate of 1 the
 budget lasts 30 days, and at 10 it lasts 3 days. In this month there are two outages of some minutes, two slow leaks of half a day or more, three failing
 replicas, and twenty blips of a minute or two. An incident matters if it spends 2% of the budget or more.`
-	run := func(seed uint64, _ []string) (Report, error) {
-		results := each(Alerts, func(alert Alert) AlertResult { return RunAlert(alert, seed) })
-		days := FailedByDay(seed)
-		lesson := AlertsLesson(results)
-		object := map[string]any{"comparison": "objectives", "seed": seed, "results": results, "budgetPercentByDay": days, "lesson": lesson}
-		return Report{object, func(p Printer) {
-			fmt.Fprintf(p.Out, "%s\n\n", paragraph(setup))
-			p.Rows(each(Alerts, func(alert Alert) Row { return Row{alert.Name, alert.Summary} }))
-			fmt.Fprintf(p.Out, "\n%s\n\n", paragraph(lesson))
-			table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
+	return study[Alert, AlertResult]{
+		id: "objectives", question: "which alert pages for the right things?", setup: setup,
+		sliders:  []Slider{alertsThreshold},
+		variants: Alerts, terms: each(Alerts, func(a Alert) Row { return Row{a.Name, a.Summary} }),
+		run: RunAlert, lesson: AlertsLesson, charts: alertsCharts,
+		object: func(results []AlertResult) map[string]any {
+			return map[string]any{"results": results, "budgetPercentByDay": results[0].spent}
+		},
+		table: func(table io.Writer, results []AlertResult) {
 			fmt.Fprintf(table, "\talerts\tfalse\tincidents found\tmissed\tmean time until found\n")
 			for _, r := range results {
 				fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%s\n", r.Alert, r.Pages, r.FalseAlarms, r.Found, r.Missed, cmp.Or(strings.TrimSuffix(r.After.String(), "0s"), "0m")) // whole minutes
 			}
-			table.Flush()
-			fmt.Fprintf(p.Out, "\n%-10s  1    6    11   16   21   26   day of the month\n%-10s  %s up to %d%% of the month's\n", "", "budget", strings.Join(each(days, func(n int) string { return level(int64(n), int64(slices.Max(days))) }), ""), slices.Max(days))
-			for _, r := range results {
-				fmt.Fprintf(p.Out, "%-10s  %s alerts a day\n", r.Alert, strings.Join(each(r.Days, func(n int) string { return strings.Replace(fmt.Sprint(min(n, 9)), "0", ".", 1) }), ""))
+			fmt.Fprintln(table, "\n\t1    6    11   16   21   26   day of the month")
+			for _, c := range dayCharts(results) {
+				sparklines(table, c)
 			}
-		}}, nil
-	}
-	return Comparison{
-		ID: "objectives", Question: "which alert pages for the right things?", Setup: paragraph(setup), Run: run,
-		Sliders: []Slider{alertsThreshold}, draw: drawAlerts,
-	}
+		},
+	}.comparison()
 }

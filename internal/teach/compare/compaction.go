@@ -175,7 +175,7 @@ five, scan ten rows. Tables are compacted at 1 MB a second.`
 					r.Stalls, r.Stalled.Round(time.Millisecond), tail(r.Writes), tail(r.Reads), tail(r.Scans))
 			}
 		},
-		legend: `(bytes written: for each byte that clients write; space: for each byte of the data. Stalls: how often writes have waited for a flush or a compaction, and how
-long together. Writes, reads, scans: latency in ms, median, 99th percentile and maximum, of writes in the first ten seconds and of the others after them.)`,
+		legend: paragraph(`(bytes written: for each byte that clients write; space: for each byte of the data. Stalls: how often writes have waited for a flush or a compaction, and how
+long together. Writes, reads, scans: latency in ms, median, 99th percentile and maximum, of writes in the first ten seconds and of the others after them.)`),
 	}.comparison()
 }

@@ -23,10 +23,9 @@ type Report struct {
 	Print func(Printer) // the same for people
 }
 
-// A Printer is where a report is printed. Its functions do what depends on the terminal.
+// A Printer is where a report is printed. Rows does what depends on the terminal.
 type Printer struct {
 	Out  io.Writer
-	Bold func(...any) string
 	Rows func([]Row) // prints them to Out
 }
 

@@ -191,8 +191,8 @@ that its partitions are given to the other one.`
 			})
 			line("messages", func(r DeliveryResult) string { return fmt.Sprintf("%.1f", float64(r.Messages)/100) })
 		},
-		legend: `(latency: in ms, from when a record is written until it has taken effect, median and 99th percentile; messages: for each record;
-both without faults)`,
+		legend: paragraph(`(latency: in ms, from when a record is written until it has taken effect, median and 99th percentile; messages: for each record;
+both without faults)`),
 	}.comparison()
 }
 

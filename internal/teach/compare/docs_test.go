@@ -66,6 +66,6 @@ func outputOf(t *testing.T, name string) string {
 		t.Fatal(err)
 	}
 	var output strings.Builder
-	report.Print(Printer{Out: &output, Bold: fmt.Sprint, Rows: func(rows []Row) { fmt.Fprintln(&output, rows) }})
+	report.Print(Printer{Out: &output, Rows: func(rows []Row) { fmt.Fprintln(&output, rows) }})
 	return output.String()
 }

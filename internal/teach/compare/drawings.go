@@ -10,18 +10,6 @@ import (
 
 func inMilliseconds(d time.Duration) float64 { return ratio(d, time.Millisecond) }
 
-func (e *Experiment) draw(seed uint64, show func(Figure)) {
-	study[Variant, Series]{
-		variants: e.Variants, terms: each(e.Variants, func(v Variant) Row { return Row{v.Name, v.Summary} }),
-		run:     func(v Variant, seed uint64, _ Settings) Series { return e.Run(v, seed) },
-		charts:  e.charts,
-		periods: each(e.Events, func(v Event) Period { return Period{v.Name, v.From.Seconds(), v.To.Seconds()} }),
-		lesson: func(all []Series) string {
-			return e.Lesson(each(all, func(s Series) Result { return e.Sum(&s) }))
-		},
-	}.draw(seed, nil, show)
-}
-
 // charts returns the lines of an experiment, second by second.
 func (e *Experiment) charts(all []Series) []chart.Chart {
 	lines := func(title, unit string, of func(Second) float64) chart.Chart {
@@ -78,36 +66,31 @@ func pacelcCharts(all []PACELCRow) []chart.Chart {
 	}
 }
 
-func drawAlerts(seed uint64, set Settings, show func(Figure)) {
+func alertsCharts(all []AlertResult) []chart.Chart {
 	type q = quantity[AlertResult]
 	name := func(r AlertResult) string { return r.Alert }
-	scaled := func(w Window) Window { return Window{w.Minutes, w.Rate * (float64(set.of(alertsThreshold)) / 100)} }
-	study[Alert, AlertResult]{
-		variants: Alerts, terms: each(Alerts, func(a Alert) Row { return Row{a.Name, a.Summary} }),
-		lesson: AlertsLesson,
-		run: func(a Alert, seed uint64, _ Settings) AlertResult {
-			a.Conditions = each(a.Conditions, func(windows []Window) []Window { return each(windows, scaled) })
-			return RunAlert(a, seed)
-		},
-		charts: func(all []AlertResult) []chart.Chart {
-			byDay := func(name string, values []int) chart.Series {
-				return series(name, each(values, func(n int) float64 { return float64(n) }))
-			}
-			days, spent := chart.Axis{Label: "day"}, []chart.Series{byDay("budget", FailedByDay(seed))}
-			alerts := each(all, func(r AlertResult) chart.Series { return byDay(r.Alert, r.Days) })
-			return []chart.Chart{
-				bars("Incidents and false alarms", "in the month", all, name,
-					q{"found", func(r AlertResult) float64 { return float64(r.Found) }},
-					q{"missed", func(r AlertResult) float64 { return float64(r.Missed) }},
-					q{"false alarms", func(r AlertResult) float64 { return float64(r.FalseAlarms) }}),
-				bars("Mean time until an incident is found", "min", all, name, q{"time", func(r AlertResult) float64 {
-					return ratio(r.After, time.Minute*time.Duration(min(r.Found, 1)))
-				}}),
-				{Title: "Error budget spent on each day", X: days, Y: chart.Axis{Unit: "%"}, Series: spent},
-				{Title: "Alerts on each day", X: days, Y: chart.Axis{Unit: "alerts"}, Series: alerts},
-			}
-		},
-	}.draw(seed, set, show)
+	return append([]chart.Chart{
+		bars("Incidents and false alarms", "in the month", all, name,
+			q{"found", func(r AlertResult) float64 { return float64(r.Found) }},
+			q{"missed", func(r AlertResult) float64 { return float64(r.Missed) }},
+			q{"false alarms", func(r AlertResult) float64 { return float64(r.FalseAlarms) }}),
+		bars("Mean time until an incident is found", "min", all, name, q{"time", func(r AlertResult) float64 {
+			return ratio(r.After, time.Minute*time.Duration(min(r.Found, 1)))
+		}}),
+	}, dayCharts(all)...)
+}
+
+// dayCharts returns the lines of the month of some alerts, day by day.
+func dayCharts(all []AlertResult) []chart.Chart {
+	byDay := func(name string, values []int) chart.Series {
+		return series(name, each(values, func(n int) float64 { return float64(n) }))
+	}
+	days, spent := chart.Axis{Label: "day"}, []chart.Series{byDay("budget", all[0].spent)}
+	alerts := each(all, func(r AlertResult) chart.Series { return byDay(r.Alert, r.Days) })
+	return []chart.Chart{
+		{Title: "Error budget spent on each day", X: days, Y: chart.Axis{Unit: "%"}, Series: spent},
+		{Title: "Alerts on each day", X: days, Y: chart.Axis{Unit: "alerts"}, Series: alerts},
+	}
 }
 
 func migrationCharts(all []MigrationResult) []chart.Chart {

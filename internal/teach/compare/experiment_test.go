@@ -66,7 +66,7 @@ func TestAlerts(t *testing.T) {
 	for seed := range uint64(20) {
 		var r []AlertResult
 		for _, a := range Alerts {
-			r = append(r, RunAlert(a, seed))
+			r = append(r, RunAlert(a, seed, nil))
 		}
 		if r[0].FalseAlarms < 5 || r[0].Missed > 0 || r[2].FalseAlarms > 1 || r[2].Missed == 0 || r[3].FalseAlarms > 2 || r[3].Missed > 0 {
 			t.Errorf("seed %d: %s", seed, AlertsLesson(r))

@@ -2,10 +2,13 @@ package compare
 
 import (
 	"fmt"
+	"io"
+	"math"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/report/chart"
 )
 
 // paragraph breaks a text into lines.
@@ -17,29 +20,40 @@ func paragraph(text string) string {
 // barWidth is the length of the longest bar of a chart, in characters.
 const barWidth = 12
 
-// bar draws a share.
-func bar(part, whole int64) string {
-	full := 0
-	if whole > 0 {
-		full = int((part*barWidth + whole/2) / whole)
-	}
-	return strings.Repeat("█", full) + strings.Repeat("░", barWidth-full)
-}
-
+// shareBar draws a share.
 func shareBar(part, whole int) string {
 	if whole == 0 {
 		return "none"
 	}
-	return fmt.Sprintf("%s %d of %d", bar(int64(part), int64(whole)), part, whole)
+	full := (part*barWidth + whole/2) / whole
+	return fmt.Sprintf("%s%s %d of %d", strings.Repeat("█", full), strings.Repeat("░", barWidth-full), part, whole)
 }
 
-// level draws a value between 0 and the highest one as a character.
-func level(value, highest int64) string {
-	levels := []rune(" ▁▂▃▄▅▆▇█")
-	if value == 0 {
-		return string(levels[0])
+// sparklines draws each series of a chart as a row of a table, with a character for each point. It leaves out
+// a chart that is empty.
+func sparklines(table io.Writer, c chart.Chart) {
+	levels := []rune("▁▂▃▄▅▆▇█")
+	highest := 0.0
+	for _, s := range c.Series {
+		for _, point := range s.Points {
+			if point[1] > highest { // which a gap is not
+				highest = point[1]
+			}
+		}
 	}
-	return string(levels[1+(value*int64(len(levels)-1)-1)/highest])
+	if highest == 0 {
+		return
+	}
+	level := func(point chart.Point) rune {
+		if point[1] > 0 {
+			return levels[int(math.Ceil(point[1]/highest*float64(len(levels))))-1]
+		}
+		return ' '
+	}
+	fmt.Fprintf(table, "\t%s, up to %.0f %s\n", c.Title, highest, c.Y.Unit)
+	for _, s := range c.Series {
+		fmt.Fprintf(table, "%s\t%s\n", s.Name, string(each(s.Points, level)))
+	}
 }
 
 func milliseconds(d time.Duration) string {

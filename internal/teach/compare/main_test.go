@@ -2,7 +2,6 @@ package compare
 
 import (
 	"encoding/json"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -25,7 +24,7 @@ func printed[R any](t *testing.T, c Comparison, seed uint64, patterns ...string)
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	report.Print(Printer{Out: &text, Bold: fmt.Sprint, Rows: func([]Row) {}})
+	report.Print(Printer{Out: &text, Rows: func([]Row) {}})
 	for _, pattern := range patterns {
 		if !regexp.MustCompile("(?m)" + pattern).MatchString(text.String()) {
 			t.Errorf("seed %d: no line matches %s:\n%s", seed, pattern, &text)

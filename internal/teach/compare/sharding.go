@@ -223,6 +223,6 @@ operations, the second half as many, the third a third, and so on.`
 					milliseconds(r.Before), milliseconds(r.During), milliseconds(r.After), r.HotLoad, milliseconds(r.Hot))
 			}
 		},
-		legend: "(busiest server: its load, if the mean of all ten is 100%; p99: 99% of the operations were faster)",
+		legend: paragraph("(busiest server: its load, if the mean of all ten is 100%; p99: 99% of the operations were faster)"),
 	}.comparison()
 }

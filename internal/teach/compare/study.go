@@ -18,9 +18,12 @@ type study[V, R any] struct {
 	periods  []Period
 	run      func(V, uint64, Settings) R
 	lesson   func(results []R) string
-	charts   func(results []R) []chart.Chart // of the first variants
-	table    func(table io.Writer, results []R)
-	legend   string // of its columns
+	charts   func(results []R) []chart.Chart    // of the first variants
+	table    func(table io.Writer, results []R) // writes cells that end in tabs
+	legend   string                             // of its columns
+
+	// object returns the fields of the JSON object that have the results. By default there is one, "results".
+	object func(results []R) map[string]any
 }
 
 // comparison returns the comparison that prints the table of the study, and draws its charts.
@@ -30,19 +33,27 @@ func (s study[V, R]) comparison() Comparison {
 	}
 }
 
-func (s study[V, R]) report(seed uint64, _ []string) (Report, error) {
+// report runs the variants. Only is empty unless they are a selection, about which the lesson is not.
+func (s study[V, R]) report(seed uint64, only []string) (Report, error) {
 	results := each(s.variants, func(v V) R { return s.run(v, seed, nil) })
 	lesson := s.lesson(results)
-	object := map[string]any{"comparison": s.id, "seed": seed, "results": results, "lesson": lesson}
+	object := map[string]any{"results": results}
+	if s.object != nil {
+		object = s.object(results)
+	}
+	object["comparison"], object["seed"], object["lesson"] = s.id, seed, lesson
 	return Report{object, func(p Printer) {
 		fmt.Fprintf(p.Out, "%s\n\n", paragraph(s.setup))
 		p.Rows(s.terms)
-		fmt.Fprintf(p.Out, "\n%s\n\n", paragraph(lesson))
+		if len(only) == 0 {
+			fmt.Fprintf(p.Out, "\n%s\n", paragraph(lesson))
+		}
+		fmt.Fprintln(p.Out)
 		table := tabwriter.NewWriter(p.Out, 0, 0, 2, ' ', 0)
 		s.table(table, results)
 		table.Flush()
 		if s.legend != "" {
-			fmt.Fprintf(p.Out, "\n%s\n", paragraph(s.legend))
+			fmt.Fprintf(p.Out, "\n%s\n", s.legend)
 		}
 	}}, nil
 }
