@@ -27,7 +27,8 @@ func Example() {
 	}
 	show := func() {
 		for _, id := range replicas {
-			fmt.Println(w.Node(id).(*crdt.Replica).Status())
+			v := w.Node(id).(*crdt.Replica).Document().Values(crdt.Correct())
+			fmt.Printf("views %s, votes %s, tags %s, title %q, text %s\n", v["views"], v["votes"], v["tags"], v["title"], v["text"])
 		}
 	}
 	w.RunFor(time.Second)

@@ -175,12 +175,6 @@ func (r *Replica) onGossip() {
 // Document returns the replica's document.
 func (r *Replica) Document() Document { return r.archive.complete(r.state.Document) }
 
-// Status returns a one-line summary of the replica's state.
-func (r *Replica) Status() string {
-	v := r.state.Document.Values(r.rules)
-	return fmt.Sprintf("views %s, votes %s, tags %s, title %q, text %s", v["views"], v["votes"], v["tags"], v["title"], v["text"])
-}
-
 // updateStored is a point at which a simulation can crash or pause a replica.
 const updateStored = "update stored, before its answer"
 

@@ -1,9 +1,6 @@
 package delivery
 
 import (
-	"fmt"
-	"strings"
-
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
@@ -211,17 +208,4 @@ func (b *Broker) State() sim.State {
 		own = own<<4 | uint64(min(len(g.members), 3))<<2 | uint64(min(left, 3))
 	}
 	return sim.State{Own: own}
-}
-
-// Status returns a one-line summary of the broker's state: the records in each partition, and how many
-// of them each group has processed.
-func (b *Broker) Status() string {
-	var parts []string
-	for _, p := range b.partitions {
-		parts = append(parts, fmt.Sprintf("%s/%d has %d records", p.topic, p.number, p.durable))
-	}
-	for _, g := range b.groups {
-		parts = append(parts, fmt.Sprintf("%s, generation %d, has processed %v", g.name, g.generation, g.offsets))
-	}
-	return strings.Join(parts, "; ")
 }

@@ -1,10 +1,8 @@
 package lock
 
 import (
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/encoding"
@@ -100,13 +98,4 @@ func (r *Resource) save(key string, v *value) {
 		data = encoding.AppendUvarint(data, uint64(client), v.done[client])
 	}
 	stable.Save(r.env, "value "+key, data)
-}
-
-// Status returns a one-line summary of the resource's state: the values with the newest tokens seen.
-func (r *Resource) Status() string {
-	var values []string
-	for _, key := range slices.Sorted(maps.Keys(r.values)) {
-		values = append(values, fmt.Sprintf("%s %q at token %d", key, r.values[key].text, r.values[key].newest))
-	}
-	return strings.Join(values, ", ")
 }

@@ -2,10 +2,8 @@ package lock
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"seedbed.example/internal/narrate"
@@ -109,18 +107,4 @@ func (s *Server) save() {
 		b = encoding.AppendUvarint(encoding.AppendText(b, name), l.token, uint64(l.holder))
 	}
 	stable.Save(s.env, "grants", b)
-}
-
-// Status returns a one-line summary of the server's state: who was granted which lock last.
-func (s *Server) Status() string {
-	var locks []string
-	for _, name := range slices.Sorted(maps.Keys(s.locks)) {
-		l := s.locks[name]
-		text := fmt.Sprintf("%s held by %s with token %d", name, narrate.Name(s.env, l.holder), l.token)
-		if l.expires == 0 {
-			text = name + " released"
-		}
-		locks = append(locks, text)
-	}
-	return strings.Join(locks, ", ")
 }

@@ -3,8 +3,6 @@ package lsm
 import (
 	"cmp"
 	"errors"
-	"fmt"
-	"strings"
 	"time"
 
 	"seedbed.example/internal/base/prose"
@@ -251,20 +249,4 @@ func (s *Server) State() sim.State {
 		}
 	}
 	return sim.State{Own: own}
-}
-
-// Status returns a one-line summary of the server's state.
-func (s *Server) Status() string {
-	var tables []string
-	for _, level := range s.store.levels {
-		tables = append(tables, fmt.Sprint(len(level)))
-	}
-	status := fmt.Sprintf("write %d, tables by level: %s", s.store.durable, strings.Join(tables, " "))
-	if s.store.frozen != nil {
-		status += ", flushes"
-	}
-	if s.store.compaction != nil {
-		status += fmt.Sprint(", compacts into level ", s.store.compaction.level)
-	}
-	return status
 }

@@ -2,7 +2,6 @@ package paxos
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"seedbed.example/internal/narrate"
@@ -204,19 +203,4 @@ func (n *Node) await(d *decree, c client) {
 	if d.phase == idle {
 		n.begin(d)
 	}
-}
-
-// Status returns a one-line summary of the server's state.
-func (n *Node) Status() string {
-	undecided := 0
-	for _, d := range n.decrees {
-		if !d.chosen {
-			undecided++
-		}
-	}
-	text := fmt.Sprintf("%d decrees, %d without a known chosen value", len(n.decrees), undecided)
-	if d := n.latest; d != nil {
-		text += fmt.Sprintf("; latest %s: %v, ballot %v, promised %v, %v", d.name, d.phase, d.ballot, d.promised, d.accepted)
-	}
-	return text
 }

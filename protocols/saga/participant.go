@@ -2,9 +2,6 @@ package saga
 
 import (
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
 
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/outbox"
@@ -82,13 +79,4 @@ func Bindings(services, orchestrators []sim.NodeID) (all []outbox.Binding) {
 		all = append(all, outbox.Binding{Topic: replyTopic(id), Consumer: id})
 	}
 	return all
-}
-
-// Status returns a one-line summary of the service's state: its accounts.
-func (s *Participant) Status() string {
-	var accounts []string
-	for _, name := range slices.Sorted(maps.Keys(s.Ledger.Accounts)) {
-		accounts = append(accounts, fmt.Sprintf("%s %d", name, s.Ledger.Accounts[name]))
-	}
-	return strings.Join(accounts, ", ")
 }

@@ -6,7 +6,6 @@ package bank
 import (
 	"fmt"
 
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/narrate"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
@@ -76,9 +75,4 @@ func (b *Bank) credit(m outbox.Message) outbox.Transaction {
 	_, e, _ := parseChange(m.Body) // Apply reports the error
 	b.env.Log("credits $%d for transfer %s", e.Amount, e.ID)
 	return outbox.Transaction{Change: m.Body}
-}
-
-// Status returns a one-line summary of the bank's state.
-func (b *Bank) Status() string {
-	return fmt.Sprintf("balance $%d, %s to send", b.Books.Amount, prose.Count(b.Unsent(), "message"))
 }

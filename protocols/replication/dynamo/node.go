@@ -217,10 +217,3 @@ func (n *Node) publishRole() {
 	}
 	n.env.Role("fallback for %s", strings.Join(names, " and "))
 }
-
-// Status returns a one-line summary of the node's state.
-func (n *Node) Status() string {
-	_, hints := n.hintsFor()
-	return fmt.Sprintf("%d keys, %d hints, has seen %s, %d operations in progress",
-		len(n.data.entries)-hints, hints, n.data.known.Clock.describe(), len(n.operations))
-}

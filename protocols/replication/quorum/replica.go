@@ -2,7 +2,6 @@ package quorum
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"seedbed.example/internal/base/prose"
@@ -148,9 +147,4 @@ func (r *Replica) store(key string, version Version) {
 	if r.options.Observer != nil {
 		r.options.Observer.Stored(r.env.ID(), key, version)
 	}
-}
-
-// Status returns a one-line summary of the replica's state.
-func (r *Replica) Status() string {
-	return fmt.Sprintf("incarnation %d, %d keys, greatest timestamp number %d, %d phases in progress", r.incarnation, len(r.data.versions), r.newest, len(r.phases))
 }
