@@ -51,7 +51,7 @@ func buildCRDT(w *sim.World, values runner.Values, planted string) runner.Setup 
 	options := crdt.Options{
 		Replicas: c.replicas, Rules: c.rules,
 		Gossip: []time.Duration{50, 10, 200}[draw.N(3)] * time.Millisecond,
-		Observer: crdt.NewInvariants(c.rules, func(object, property, message string) {
+		Invariants: crdt.NewInvariants(c.rules, func(object, property, message string) {
 			w.ViolateAbout(object, "convergence", property, "%s", message)
 		}),
 	}

@@ -53,7 +53,7 @@ func buildDynamo(w *sim.World, values runner.Values, planted string) runner.Setu
 		Patience: []time.Duration{10, 2, 50}[draw.N(3)] * time.Millisecond,
 		Exchange: []time.Duration{50, 20, 200}[draw.N(3)] * time.Millisecond,
 		Compact:  []int{100, 5}[draw.N(2)],
-		Rules:    rules, Observer: dynamo.NewInvariants(violatesAbout(w)),
+		Rules:    rules, Invariants: dynamo.NewInvariants(violatesAbout(w)),
 	}
 	for i := range values.Int("keys") {
 		c.keys = append(c.keys, fmt.Sprintf("key%d", i+1))

@@ -36,7 +36,7 @@ func buildLock(w *sim.World, values runner.Values, planted string) runner.Setup 
 		Timeout: []time.Duration{50, 10, 200}[draw.N(3)] * time.Millisecond,
 	}
 	cluster.Plant(w, lock.Mistakes(), planted, options.Rules)
-	options.Observer = lock.NewInvariants(options, violatesAbout(w))
+	options.Invariants = lock.NewInvariants(options, violatesAbout(w))
 	w.AddNode("lock server", func() sim.Node { return lock.NewServer(options) })
 	w.AddNode("resource", func() sim.Node { return lock.NewResource(options) })
 	var workers []sim.NodeID

@@ -33,7 +33,7 @@ func Partition() *runner.Scenario {
 func buildPartition(w *sim.World, values runner.Values, planted string) runner.Setup {
 	draw := cluster.Tuning(w, values, "partition")
 	options := partition.Options{
-		Coordinator: 1, Rules: partition.Correct(), Observer: partition.NewInvariants(cluster.Violates(w)),
+		Coordinator: 1, Rules: partition.Correct(), Invariants: partition.NewInvariants(cluster.Violates(w)),
 		Retry:   []time.Duration{10, 5, 50}[draw.N(3)] * time.Millisecond,
 		Small:   []int{10, 1}[draw.N(2)],
 		Batch:   []int{50, 1}[draw.N(2)],

@@ -109,7 +109,7 @@ func (s *primaryBackup) addServers(rules *primarybackup.Rules) {
 	}
 	options := primarybackup.Options{
 		ViewService: viewService, Replicas: s.replicas, Mode: s.mode, ReadsAny: s.values["reads"] == "any",
-		SaveEvery: s.values.Int("snapshot"), Rules: rules, Observer: s.invariants,
+		SaveEvery: s.values.Int("snapshot"), Rules: rules, Invariants: s.invariants,
 	}
 	draw := cluster.Tuning(s.world, s.values, "primarybackup")
 	options.MaxEntries = []int{64, 1, 2, 8}[draw.N(4)]

@@ -37,7 +37,7 @@ func buildQuorum(w *sim.World, values runner.Values, planted string) runner.Setu
 	check, overlap := cluster.CheckStore(w, "register"), options.Overlap()
 	cluster.Plant(w, quorum.Mistakes(), planted, rules)
 	if overlap {
-		options.Observer = quorum.NewInvariants(violatesAbout(w))
+		options.Invariants = quorum.NewInvariants(violatesAbout(w))
 	} else {
 		check = func() (checkers.Verdict, []checkers.Violation) {
 			return checkers.VerdictOf(checkers.Written(w.History()))

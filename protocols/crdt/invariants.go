@@ -8,15 +8,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is called when the document of a replica has changed, so that a checker can
-// follow the protocol. The document has all values, but of many removed additions only the latest.
-//
-//seedbed:simulated
-type Observer interface {
-	Changed(replica sim.NodeID, d Document)
-}
-
-// Invariants is an [Observer] that checks strong eventual consistency: two replicas that
+// Invariants checks strong eventual consistency: two replicas that
 // have received the same updates have the same values at once, in whatever order the
 // updates have arrived (Shapiro et al., "Conflict-free Replicated Data Types", 2011,
 // section 2.2).
@@ -37,7 +29,8 @@ func NewInvariants(rules *Rules, report func(object, property, message string)) 
 	return &Invariants{rules: rules, report: report, first: make(map[string]observation)}
 }
 
-// Changed implements [Observer].
+// Changed is called when the document of a replica has changed. The document has all values, but of many removed
+// additions only the latest.
 func (i *Invariants) Changed(replica sim.NodeID, d Document) {
 	updates, values := fmt.Sprint(d.Updates), d.Values(i.rules)
 	first, known := i.first[updates]

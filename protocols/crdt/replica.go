@@ -14,10 +14,10 @@ import (
 
 // Options configures replicas. Zero fields mean the defaults.
 type Options struct {
-	Replicas []sim.NodeID
-	Gossip   time.Duration // interval in which a replica sends its document to another one; default 50 ms
-	Rules    *Rules        // default: Correct()
-	Observer Observer      // default: none
+	Replicas   []sim.NodeID
+	Gossip     time.Duration // interval in which a replica sends its document to another one; default 50 ms
+	Rules      *Rules        // default: Correct()
+	Invariants *Invariants   // default: none
 }
 
 func (o Options) withDefaults() Options {
@@ -154,8 +154,8 @@ func (r *Replica) save(part, whole state) {
 func (r *Replica) change(document Document) {
 	document.Tags = r.archive.trim(document.Tags, r.rules)
 	r.state.Document = document
-	if r.options.Observer != nil {
-		r.options.Observer.Changed(r.env.ID(), document)
+	if r.options.Invariants != nil {
+		r.options.Invariants.Changed(r.env.ID(), document)
 	}
 }
 

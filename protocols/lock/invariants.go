@@ -7,16 +7,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is informed by the lock server of each change of a lock. It is not part of the
-// protocol.
-//
-//seedbed:simulated
-type Observer interface {
-	Granted(lock string, holder sim.NodeID, at time.Duration) // on the clock of the server
-	Released(lock string)
-}
-
-// Invariants is an [Observer] that reports two holders of a lock: a grant to one node during
+// Invariants reports two holders of a lock: a grant to one node during
 // the lease of another. It remembers what a lock server forgets when it restarts.
 type Invariants struct {
 	lease  time.Duration
@@ -35,7 +26,7 @@ func NewInvariants(o Options, report func(lock, property, message string)) *Inva
 	return &Invariants{lease: o.withDefaults().Lease, report: report, grants: make(map[string]grant)}
 }
 
-// Granted implements [Observer].
+// Granted is called when a lock is granted, at a time on the clock of the server.
 func (i *Invariants) Granted(lock string, holder sim.NodeID, at time.Duration) {
 	last, held := i.grants[lock]
 	if age := at - last.at; held && holder != last.holder && age < i.lease {
@@ -45,5 +36,5 @@ func (i *Invariants) Granted(lock string, holder sim.NodeID, at time.Duration) {
 	i.grants[lock] = grant{holder, at}
 }
 
-// Released implements [Observer].
+// Released is called when a lock is given back.
 func (i *Invariants) Released(lock string) { delete(i.grants, lock) }

@@ -14,12 +14,12 @@ import (
 
 // Options configure the servers of the package. The zero value has the defaults.
 type Options struct {
-	Server   sim.NodeID    // address of the lock server
-	Resource sim.NodeID    // address of the resource
-	Lease    time.Duration // length of a grant; default 200 ms
-	Timeout  time.Duration // of a worker, for each answer; default 50 ms
-	Rules    *Rules        // default [Correct]
-	Observer Observer      // default none
+	Server     sim.NodeID    // address of the lock server
+	Resource   sim.NodeID    // address of the resource
+	Lease      time.Duration // length of a grant; default 200 ms
+	Timeout    time.Duration // of a worker, for each answer; default 50 ms
+	Rules      *Rules        // default [Correct]
+	Invariants *Invariants   // default none
 }
 
 func (o Options) withDefaults() Options {
@@ -69,8 +69,8 @@ func (s *Server) Receive(from sim.NodeID, m sim.Message) {
 	case *Release:
 		if l := s.locks[m.Lock]; l != nil && l.token == m.Token {
 			l.expires = 0
-			if s.options.Observer != nil {
-				s.options.Observer.Released(m.Lock)
+			if s.options.Invariants != nil {
+				s.options.Invariants.Released(m.Lock)
 			}
 		}
 	}
@@ -94,8 +94,8 @@ func (s *Server) acquire(from sim.NodeID, m *Acquire) {
 	if s.options.Rules.PersistGrants {
 		s.save()
 	}
-	if s.options.Observer != nil {
-		s.options.Observer.Granted(m.Lock, l.holder, now)
+	if s.options.Invariants != nil {
+		s.options.Invariants.Granted(m.Lock, l.holder, now)
 	}
 	s.env.Send(from, &Granted{Token: l.token, Lease: s.options.Lease})
 }

@@ -6,16 +6,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is informed of each change of the shards that a server serves. It is not part
-// of the protocol.
-//
-//seedbed:simulated
-type Observer interface {
-	// Owns is called with the shards of a server. Those of others have no owner.
-	Owns(node sim.NodeID, shards Shards)
-}
-
-// Invariants is an [Observer] that reports keys with two owners.
+// Invariants reports keys with two owners.
 type Invariants struct {
 	report func(property, message string)
 	owners []owner
@@ -31,7 +22,7 @@ func NewInvariants(report func(property, message string)) *Invariants {
 	return &Invariants{report: report}
 }
 
-// Owns implements [Observer].
+// Owns is called with the shards of a server. Those of others have no owner.
 func (i *Invariants) Owns(node sim.NodeID, shards Shards) {
 	known := false
 	for at, other := range i.owners {

@@ -21,13 +21,13 @@ type Options struct {
 	First       int          // how many of them own shards at first; default all
 	Assignment  Assignment
 
-	SplitOver int           // a shard with more keys is split; default never
-	Small     int           // a shard is handed over when its new owner lacks fewer records than this; default 10
-	Batch     int           // records in a message; default 50
-	Retry     time.Duration // after which messages between servers are repeated, at least; default 10 ms
-	Compact   int           // obsolete entries in a log before it is compacted; default 100
-	Rules     *Rules        // default [Correct]
-	Observer  Observer      // default none
+	SplitOver  int           // a shard with more keys is split; default never
+	Small      int           // a shard is handed over when its new owner lacks fewer records than this; default 10
+	Batch      int           // records in a message; default 50
+	Retry      time.Duration // after which messages between servers are repeated, at least; default 10 ms
+	Compact    int           // obsolete entries in a log before it is compacted; default 100
+	Rules      *Rules        // default [Correct]
+	Invariants *Invariants   // default none
 }
 
 func (o Options) withDefaults() Options {
@@ -183,8 +183,8 @@ func (s *Server) sync() { s.store.sync(s.options.Compact) }
 
 // ownershipChanged records which shards the server owns.
 func (s *Server) ownershipChanged() {
-	if s.options.Observer != nil {
-		s.options.Observer.Owns(s.env.ID(), s.owned)
+	if s.options.Invariants != nil {
+		s.options.Invariants.Owns(s.env.ID(), s.owned)
 	}
 	if s.owner == (s.shards() > 0) {
 		return

@@ -48,7 +48,7 @@ func newClusterIn(w *sim.World, servers int, options func(*Options)) *cluster {
 	c := &cluster{Cluster: protocoltest.NewCluster(w, servers)}
 	o := Options{
 		Voters: c.Servers, Machine: newWords,
-		Observer: NewInvariants(func(property, message string) { c.Violate("invariants", property, "%s", message) }),
+		Invariants: NewInvariants(func(property, message string) { c.Violate("invariants", property, "%s", message) }),
 	}
 	if options != nil {
 		options(&o)

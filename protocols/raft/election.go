@@ -134,8 +134,8 @@ func (n *Node) becomeLeader() {
 	n.role, n.leader = leader, n.id
 	n.env.Role("leader of term %d", n.currentTerm)
 	n.env.Point(leaderBegins)
-	if n.observer != nil {
-		n.observer.BecameLeader(n.id, n.currentTerm, n.log.Digest)
+	if n.invariants != nil {
+		n.invariants.BecameLeader(n.id, n.currentTerm, n.log.Digest)
 	}
 	n.waiting = make(map[uint64]sim.NodeID)
 	n.reads, n.lease = nil, lease{}

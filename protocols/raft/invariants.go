@@ -6,24 +6,6 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is called when a server changes its state. Checkers implement it.
-//
-//seedbed:simulated
-type Observer interface {
-	// BecameLeader: node became leader of term. The function digest returns the
-	// digest of its log up to an index, and whether that is known.
-	BecameLeader(node sim.NodeID, term uint64, digest func(index uint64) (uint64, bool))
-	// Appended: node appended an entry to its log.
-	Appended(node sim.NodeID, leads bool, e *Entry)
-	// Truncated: node deleted the entry at index and all that follow it.
-	Truncated(node sim.NodeID, leads bool, index uint64)
-	// Committed: node, the leader of term, committed all entries up to index.
-	Committed(node sim.NodeID, term, index, digest uint64)
-	// Applied: node applied all entries up to index, or installed a snapshot of
-	// them.
-	Applied(node sim.NodeID, index, digest uint64)
-}
-
 // Invariants checks the five properties of figure 3 at every step. Each check
 // takes constant time: an entry has a digest of the log up to it, so two logs are
 // equal up to an index if their digests are.
@@ -51,7 +33,9 @@ func NewInvariants(report func(property, message string)) *Invariants {
 	return &Invariants{report: report, leaders: make(map[uint64]sim.NodeID)}
 }
 
-// BecameLeader implements [Observer]. It checks election safety and leader
+// BecameLeader is called when node became leader of term. The function digest returns the
+// digest of its log up to an index, and whether that is known.
+// It checks election safety and leader
 // completeness.
 func (v *Invariants) BecameLeader(node sim.NodeID, term uint64, digest func(index uint64) (uint64, bool)) {
 	if other, ok := v.leaders[term]; ok && other != node {
@@ -74,7 +58,8 @@ func (v *Invariants) BecameLeader(node sim.NodeID, term uint64, digest func(inde
 	}
 }
 
-// Appended implements [Observer]. It checks log matching.
+// Appended is called when node appended an entry to its log.
+// It checks log matching.
 func (v *Invariants) Appended(node sim.NodeID, _ bool, e *Entry) {
 	seen, _ := v.appended.get(e.Index)
 	for _, other := range seen {
@@ -89,14 +74,16 @@ func (v *Invariants) Appended(node sim.NodeID, _ bool, e *Entry) {
 	v.appended.set(e.Index, append(seen, termDigest{e.Term, e.Digest()}))
 }
 
-// Truncated implements [Observer]. It checks that leaders only append.
+// Truncated is called when node deleted the entry at index and all that follow it.
+// It checks that leaders only append.
 func (v *Invariants) Truncated(node sim.NodeID, leads bool, index uint64) {
 	if leads {
 		v.report("leader append-only", fmt.Sprintf("leader append-only (§5.3): node %v deletes entry %d of its log while it is leader", node, index))
 	}
 }
 
-// Committed implements [Observer]. It checks that an index is committed with the
+// Committed is called when node, the leader of term, committed all entries up to index.
+// It checks that an index is committed with the
 // same log in all terms.
 func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
 	if c, ok := v.committed.get(index); ok {
@@ -109,7 +96,9 @@ func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
 	v.highest = max(v.highest, index)
 }
 
-// Applied implements [Observer]. It checks state machine safety.
+// Applied is called when node applied all entries up to index, or installed a snapshot of
+// them.
+// It checks state machine safety.
 func (v *Invariants) Applied(node sim.NodeID, index, digest uint64) {
 	if other, ok := v.applied.get(index); ok && other != digest {
 		v.report("state machine safety", fmt.Sprintf("state machine safety (§5.4.3): node %v has applied different entries up to %d than another node", node, index))

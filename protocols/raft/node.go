@@ -29,8 +29,8 @@ type Options struct {
 	MaxSessions     int           // client sessions that servers keep. Default 1024
 	Reads           ReadMode      // default ReadIndex
 
-	Rules    *Rules   // default Correct()
-	Observer Observer // may be nil
+	Rules      *Rules      // default Correct()
+	Invariants *Invariants // may be nil
 }
 
 func (o Options) withDefaults() Options {
@@ -48,13 +48,13 @@ func (o Options) withDefaults() Options {
 
 // A Node is one server. Its state is that of figure 2.
 type Node struct {
-	options  Options
-	rules    *Rules
-	observer Observer
-	env      sim.Env
-	id       sim.NodeID
-	heard    bool // env keeps what is logged
-	jitter   *choice.Stream
+	options    Options
+	rules      *Rules
+	invariants *Invariants
+	env        sim.Env
+	id         sim.NodeID
+	heard      bool // env keeps what is logged
+	jitter     *choice.Stream
 
 	// Persistent state on all servers.
 	currentTerm uint64
@@ -119,7 +119,7 @@ func (r role) String() string {
 // New returns a server.
 func New(options Options) *Node {
 	options = options.withDefaults()
-	return &Node{options: options, rules: options.Rules, observer: options.Observer}
+	return &Node{options: options, rules: options.Rules, invariants: options.Invariants}
 }
 
 // Start implements [sim.Node]. The server recovers its persistent state and
@@ -167,8 +167,8 @@ func (n *Node) recover() (err error) {
 		if e.Kind == Config {
 			n.useConfig(e)
 		}
-		if n.observer != nil {
-			n.observer.Appended(n.id, n.role == leader, e)
+		if n.invariants != nil {
+			n.invariants.Appended(n.id, n.role == leader, e)
 		}
 	}
 	n.syncedIndex = n.log.LastIndex()
@@ -284,8 +284,8 @@ func (n *Node) apply() {
 		n.lastApplied++
 		e := n.log.At(n.lastApplied)
 		reply := n.machine.apply(e)
-		if n.observer != nil {
-			n.observer.Applied(n.id, e.Index, e.Digest())
+		if n.invariants != nil {
+			n.invariants.Applied(n.id, e.Index, e.Digest())
 		}
 		if from, ok := n.waiting[e.Index]; ok {
 			delete(n.waiting, e.Index)

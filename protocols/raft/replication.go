@@ -73,8 +73,8 @@ func (n *Node) propose(e Entry) (index uint64) {
 // append appends an entry to the log. The next persist makes it durable.
 func (n *Node) append(e Entry) {
 	stored := n.log.Append(e)
-	if n.observer != nil {
-		n.observer.Appended(n.id, n.role == leader, stored)
+	if n.invariants != nil {
+		n.invariants.Appended(n.id, n.role == leader, stored)
 	}
 	if e.Kind == Config {
 		n.useConfig(stored)
@@ -285,8 +285,8 @@ func (n *Node) appendMissing(m *AppendEntries) {
 // truncate deletes the entry at index and all that follow it. On disk they are
 // replaced by the next entry.
 func (n *Node) truncate(index uint64) {
-	if n.observer != nil {
-		n.observer.Truncated(n.id, n.role == leader, index)
+	if n.invariants != nil {
+		n.invariants.Truncated(n.id, n.role == leader, index)
 	}
 	n.env.Sometimes("a conflicting suffix was removed", true)
 	n.log.Truncate(index - 1)
@@ -391,9 +391,9 @@ func (n *Node) advanceCommit() {
 		return
 	}
 	n.commitIndex = index
-	if n.observer != nil {
+	if n.invariants != nil {
 		digest, _ := n.log.Digest(index)
-		n.observer.Committed(n.id, n.currentTerm, index, digest)
+		n.invariants.Committed(n.id, n.currentTerm, index, digest)
 	}
 	n.env.Point(entriesCommitted)
 	n.apply()

@@ -100,8 +100,8 @@ func (n *Node) install(s *replog.Snapshot) {
 	n.lastApplied = s.Index
 	n.env.Sometimes("a snapshot was installed", true)
 	n.env.Log("installs a snapshot up to entry %v", s.Position)
-	if n.observer != nil {
-		n.observer.Applied(n.id, s.Index, digest)
+	if n.invariants != nil {
+		n.invariants.Applied(n.id, s.Index, digest)
 	}
 }
 

@@ -96,12 +96,12 @@ func (c *raftCluster) core() int {
 	return len(c.nodes)/2 + 1
 }
 
-func (c *raftCluster) addServers(rules *raft.Rules, observer raft.Observer) {
+func (c *raftCluster) addServers(rules *raft.Rules, invariants *raft.Invariants) {
 	c.nodes = cluster.ServerIDs(c.values)
 	options := raft.Options{
 		Voters: c.nodes, Machine: kv.NewStore, SnapshotEvery: c.values.Int("snapshot"),
 		Reads: map[string]raft.ReadMode{"index": raft.ReadIndex, "lease": raft.ReadLease, "log": raft.ReadLog}[c.values["reads"]],
-		Rules: rules, Observer: observer,
+		Rules: rules, Invariants: invariants,
 	}
 	c.tune(&options)
 	cluster.AddServers(c.world, c.nodes, func() sim.Node { return raft.New(options) })

@@ -92,13 +92,13 @@ func (c *Client) write(m *Put) (siblings []string, err error) {
 	s := c.session(m.Key)
 	c.writes++
 	m.Number, m.Context = c.writes, s.context
-	if c.options.Observer != nil {
-		c.options.Observer.Writes(c.process.ID(), m.Key)
+	if c.options.Invariants != nil {
+		c.options.Invariants.Writes(c.process.ID(), m.Key)
 	}
 	s.Begin()
 	siblings, err = s.ask(m, c.process.Elapsed()+1) // time for one try
-	if err == nil && c.options.Observer != nil {
-		c.options.Observer.Wrote(c.process.ID(), m.Key)
+	if err == nil && c.options.Invariants != nil {
+		c.options.Invariants.Wrote(c.process.ID(), m.Key)
 	}
 	return siblings, err
 }

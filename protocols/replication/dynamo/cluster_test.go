@@ -32,7 +32,7 @@ func newCluster(t testing.TB, nodes int, o Options) *cluster {
 	if o.Exchange == 0 {
 		o.Exchange = time.Hour
 	}
-	o.Observer = NewInvariants(func(_, property, message string) { c.Violate("invariants", property, "%s", message) })
+	o.Invariants = NewInvariants(func(_, property, message string) { c.Violate("invariants", property, "%s", message) })
 	c.options = o
 	for _, id := range c.Servers {
 		c.AddNode(fmt.Sprintf("node %v", id), func() sim.Node { return New(o) })

@@ -6,20 +6,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is called when a node or a client takes a step, so that a checker can
-// follow the protocol.
-//
-//seedbed:simulated
-type Observer interface {
-	// Stored is called when a node has stored an object.
-	Stored(node sim.NodeID, key string, o Object)
-	// Writes is called when a client begins to write or delete a key.
-	Writes(client sim.NodeID, key string)
-	// Wrote is called when the client has the answer.
-	Wrote(client sim.NodeID, key string)
-}
-
-// Invariants is an [Observer] that checks that siblings are bounded: a key has at most
+// Invariants checks that siblings are bounded: a key has at most
 // one version for each client that has written it, and one for each write without an
 // answer. That holds because a write replaces all earlier ones of its client whose
 // answer the client has got.
@@ -34,10 +21,10 @@ func NewInvariants(report func(key, property, message string)) *Invariants {
 	return &Invariants{report: report, writers: make(map[string]map[sim.NodeID]bool), unanswered: make(map[string]int)}
 }
 
-// Writes implements [Observer].
+// Writes is called when a client begins to write or delete a key.
 func (v *Invariants) Writes(_ sim.NodeID, key string) { v.unanswered[key]++ }
 
-// Wrote implements [Observer].
+// Wrote is called when the client has the answer.
 func (v *Invariants) Wrote(client sim.NodeID, key string) {
 	v.unanswered[key]--
 	if v.writers[key] == nil {
@@ -46,7 +33,7 @@ func (v *Invariants) Wrote(client sim.NodeID, key string) {
 	v.writers[key][client] = true
 }
 
-// Stored implements [Observer].
+// Stored is called when a node has stored an object.
 func (v *Invariants) Stored(node sim.NodeID, key string, o Object) {
 	writers, unanswered := len(v.writers[key]), v.unanswered[key]
 	if len(o.Versions) > writers+unanswered {

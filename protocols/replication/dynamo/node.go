@@ -29,8 +29,8 @@ type Options struct {
 	Exchange time.Duration // interval of exchanges and handoffs; default 50 ms
 	Compact  int           // number of outdated records at which the log is compacted; default 100
 
-	Rules    *Rules   // default: Correct()
-	Observer Observer // default: none
+	Rules      *Rules      // default: Correct()
+	Invariants *Invariants // default: none
 }
 
 func (o Options) withDefaults() Options {
@@ -170,8 +170,8 @@ func (n *Node) store(at place, o Object, client sim.NodeID, number uint64) {
 	if at.hint != 0 && !known {
 		n.publishRole()
 	}
-	if n.options.Observer != nil {
-		n.options.Observer.Stored(n.env.ID(), at.key, o)
+	if n.options.Invariants != nil {
+		n.options.Invariants.Stored(n.env.ID(), at.key, o)
 	}
 }
 

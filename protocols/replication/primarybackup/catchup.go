@@ -53,7 +53,9 @@ func (n *Replica) followsPrimary() bool { return n.log.Last().Term == n.view.Num
 func (n *Replica) truncate(index uint64) {
 	n.env.Log("truncates its log after entry %d; it ended at %v", index, n.log.Last())
 	n.env.Sometimes("a divergent suffix was truncated", true)
-	n.observer.Truncated(n.id, index, n.commit)
+	if n.invariants != nil {
+		n.invariants.Truncated(n.id, index, n.commit)
+	}
 	n.log.Truncate(index)
 	n.synced = min(n.synced, index)
 	if index < n.commit {
@@ -67,13 +69,17 @@ func (n *Replica) truncate(index uint64) {
 
 // installState replaces the log by the state of another replica.
 func (n *Replica) installState(state *replog.Snapshot) {
-	n.observer.Truncated(n.id, state.Index, n.commit)
+	if n.invariants != nil {
+		n.invariants.Truncated(n.id, state.Index, n.commit)
+	}
 	n.saveState(state)
 	n.must(n.restoreState())
 	n.recordProgress()
 	n.env.Sometimes("a replica installed the state of another one", true)
 	n.env.Log("installs the state up to entry %v", state.Position)
-	n.observer.Applied(n.id, n.commit, state.Digest)
+	if n.invariants != nil {
+		n.invariants.Applied(n.id, n.commit, state.Digest)
+	}
 }
 
 // sendGather asks the backups that have not answered for missing entries.

@@ -27,7 +27,7 @@ func newCluster(w *sim.World, replicas int, mode Mode, options func(*Options)) *
 	c := &cluster{Cluster: protocoltest.NewCluster(w, 1+replicas)}
 	c.replicas = c.Servers[1:]
 	c.invariants = NewInvariants(mode, func(property, message string) { c.Violate("invariants", property, "%s", message) })
-	o := Options{ViewService: 1, Replicas: c.replicas, Mode: mode, Observer: c.invariants}
+	o := Options{ViewService: 1, Replicas: c.replicas, Mode: mode, Invariants: c.invariants}
 	if options != nil {
 		options(&o)
 	}

@@ -6,37 +6,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is called when a replica takes a step, so that a checker can
-// follow the protocol.
-//
-//seedbed:simulated
-type Observer interface {
-	// PrimaryBegan is called when a replica becomes primary. Its log ends at
-	// last. The function returns the digest of the log up to an index, if the
-	// log still has it.
-	PrimaryBegan(node sim.NodeID, view, last uint64, digest func(index uint64) (uint64, bool))
-	// Stored is called when an entry is durable.
-	Stored(node sim.NodeID, at Position, digest uint64)
-	// Truncated is called when a replica removes all entries after index. The
-	// last one that it had applied is applied.
-	Truncated(node sim.NodeID, index, applied uint64)
-	// Acknowledged is called when a replica acknowledges the update at index to
-	// a client.
-	Acknowledged(view, index, digest uint64)
-	// Applied is called when a replica has applied all entries up to index.
-	Applied(node sim.NodeID, index, digest uint64)
-}
-
-// noObserver ignores all steps.
-type noObserver struct{}
-
-func (noObserver) PrimaryBegan(sim.NodeID, uint64, uint64, func(uint64) (uint64, bool)) {}
-func (noObserver) Stored(sim.NodeID, Position, uint64)                                  {}
-func (noObserver) Truncated(sim.NodeID, uint64, uint64)                                 {}
-func (noObserver) Acknowledged(uint64, uint64, uint64)                                  {}
-func (noObserver) Applied(sim.NodeID, uint64, uint64)                                   {}
-
-// Invariants is an [Observer] that checks the properties of the protocol:
+// Invariants checks the properties of the protocol:
 //
 //   - "one primary": a view has at most one primary.
 //   - "log matching": if two logs have an entry with the same index and epoch,
@@ -91,7 +61,10 @@ func (v *Invariants) Losses() Losses {
 	return l
 }
 
-// PrimaryBegan implements [Observer]. It checks "one primary" and "primary
+// PrimaryBegan is called when a replica becomes primary. Its log ends at
+// last. The function returns the digest of the log up to an index, if the
+// log still has it.
+// It checks "one primary" and "primary
 // completeness".
 func (v *Invariants) PrimaryBegan(node sim.NodeID, view, last uint64, digest func(uint64) (uint64, bool)) {
 	if other, ok := v.primaries[view]; ok && other != node {
@@ -115,7 +88,8 @@ func (v *Invariants) PrimaryBegan(node sim.NodeID, view, last uint64, digest fun
 	}
 }
 
-// Stored implements [Observer]. It checks "log matching".
+// Stored is called when an entry is durable.
+// It checks "log matching".
 func (v *Invariants) Stored(node sim.NodeID, at Position, digest uint64) {
 	if other, ok := v.stored[at]; ok && other != digest {
 		v.report("log matching", fmt.Sprintf("log matching: node %v has entry %d of view %d, like another node, but their logs differ up to that entry", node, at.Index, at.Term))
@@ -124,14 +98,17 @@ func (v *Invariants) Stored(node sim.NodeID, at Position, digest uint64) {
 	delete(v.stored, Position{Term: at.Term, Index: at.Index - window})
 }
 
-// Truncated implements [Observer]. It checks "committed stays".
+// Truncated is called when a replica removes all entries after index. The
+// last one that it had applied is applied.
+// It checks "committed stays".
 func (v *Invariants) Truncated(node sim.NodeID, index, applied uint64) {
 	if v.mode.Lossless() && index < applied {
 		v.report("committed stays", fmt.Sprintf("committed stays: node %v removes all entries after %d, but had applied those up to %d", node, index, applied))
 	}
 }
 
-// Acknowledged implements [Observer].
+// Acknowledged is called when a replica acknowledges the update at index to
+// a client.
 func (v *Invariants) Acknowledged(view, index, digest uint64) {
 	v.acks = append(v.acks, ack{view: view, index: index, digest: digest})
 	if len(v.acks) > window {
@@ -139,7 +116,8 @@ func (v *Invariants) Acknowledged(view, index, digest uint64) {
 	}
 }
 
-// Applied implements [Observer]. It checks "committed stays".
+// Applied is called when a replica has applied all entries up to index.
+// It checks "committed stays".
 func (v *Invariants) Applied(node sim.NodeID, index, digest uint64) {
 	if !v.mode.Lossless() {
 		return

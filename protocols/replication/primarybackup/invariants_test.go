@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-// known returns the function that [Observer.PrimaryBegan] gets for these
+// known returns the function that [Invariants.PrimaryBegan] gets for these
 // digests.
 func known(digests ...uint64) func(uint64) (uint64, bool) {
 	return func(index uint64) (uint64, bool) {

@@ -21,8 +21,8 @@ type Options struct {
 	MaxEntries   int           // in one Update; default 64
 	SaveEvery    int           // number of applied entries after which the state is saved and the log compacted; default 1000
 
-	Rules    *Rules   // default: Correct()
-	Observer Observer // default: none
+	Rules      *Rules      // default: Correct()
+	Invariants *Invariants // default: none
 }
 
 func (o Options) withDefaults() Options {
@@ -31,9 +31,6 @@ func (o Options) withDefaults() Options {
 	o.MaxEntries = cmp.Or(o.MaxEntries, 64)
 	o.SaveEvery = cmp.Or(o.SaveEvery, 1000)
 	o.Rules = cmp.Or(o.Rules, Correct())
-	if o.Observer == nil {
-		o.Observer = noObserver{}
-	}
 	return o
 }
 

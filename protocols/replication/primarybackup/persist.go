@@ -102,7 +102,9 @@ func (n *Replica) persist() {
 	n.must(err)
 	for ; n.synced < n.log.LastIndex(); n.synced++ {
 		e := n.log.At(n.synced + 1)
-		n.observer.Stored(n.id, e.Position(), e.Digest())
+		if n.invariants != nil {
+			n.invariants.Stored(n.id, e.Position(), e.Digest())
+		}
 	}
 	n.env.Point(recordsSynced)
 }

@@ -11,18 +11,18 @@ import (
 
 // A Replica stores the log and the values, as primary or as backup.
 type Replica struct {
-	options  Options
-	rules    *Rules
-	observer Observer
-	env      sim.Env
-	id       sim.NodeID
-	tick     sim.Timer
-	heard    bool // env keeps what is logged
+	options    Options
+	rules      *Rules
+	invariants *Invariants
+	env        sim.Env
+	id         sim.NodeID
+	tick       sim.Timer
+	heard      bool // env keeps what is logged
 
 	// On disk.
 	view   View
 	log    *replog.Store
-	synced uint64 // index up to which the observer knows the log to be durable
+	synced uint64 // index up to which the invariants know the log to be durable
 
 	// The result of the entries up to commit.
 	machine machine
@@ -54,7 +54,7 @@ func (r role) String() string { return [...]string{"backup", "gathering", "prima
 // New returns a replica.
 func New(options Options) *Replica {
 	options = options.withDefaults()
-	return &Replica{options: options, rules: options.Rules, observer: options.Observer}
+	return &Replica{options: options, rules: options.Rules, invariants: options.Invariants}
 }
 
 // Start implements [sim.Node]. The replica continues in the view that it was
@@ -141,7 +141,9 @@ func (n *Replica) startRole(continues bool) {
 // an entry of its epoch. A backup that has this entry has all entries before
 // it. Rounds start at a number that was not used before the restart.
 func (n *Replica) beginView() {
-	n.observer.PrimaryBegan(n.id, n.view.Number, n.log.LastIndex(), n.log.Digest)
+	if n.invariants != nil {
+		n.invariants.PrimaryBegan(n.id, n.view.Number, n.log.LastIndex(), n.log.Digest)
+	}
 	n.viewStart = n.append(Entry{})
 	n.round = n.viewStart << 32
 	n.persist()

@@ -180,13 +180,17 @@ func (n *Replica) apply(index uint64) {
 		if w, ok := n.waiting[e.Session]; ok && w.sequence == e.Sequence {
 			delete(n.waiting, e.Session)
 			output, _ := n.machine.answered(e.Session, e.Sequence)
-			n.observer.Acknowledged(n.view.Number, e.Index, e.Digest())
+			if n.invariants != nil {
+				n.invariants.Acknowledged(n.view.Number, e.Index, e.Digest())
+			}
 			n.noteAcknowledged(e.Index)
 			n.env.Send(w.client, &Reply{Output: output})
 		}
 	}
 	digest, _ := n.log.Digest(n.commit)
-	n.observer.Applied(n.id, n.commit, digest)
+	if n.invariants != nil {
+		n.invariants.Applied(n.id, n.commit, digest)
+	}
 	n.recordProgress()
 	n.saveStateIfDue()
 }

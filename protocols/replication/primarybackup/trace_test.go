@@ -64,7 +64,7 @@ func (s *trace) start(t *testing.T, d *datadriven.TestData, replicas int) {
 	}
 	s.cluster = newCluster(sim.NewWorld(sim.Options{Record: true}), replicas, mode, func(o *Options) {
 		if d.HasArg("invariants") {
-			o.Observer = nil
+			o.Invariants = nil
 		}
 		o.Rules = protocoltest.Plant(t, d, Mistakes(), Correct())
 	})

@@ -19,8 +19,8 @@ func newCluster(t testing.TB, replicas int, options func(*Options)) *cluster {
 	c := &cluster{protocoltest.NewCluster(sim.NewWorld(sim.Options{Record: true}), replicas)}
 	t.Cleanup(c.Close)
 	o := Options{
-		Replicas: c.Servers,
-		Observer: NewInvariants(func(_, property, message string) { c.Violate("invariants", property, "%s", message) }),
+		Replicas:   c.Servers,
+		Invariants: NewInvariants(func(_, property, message string) { c.Violate("invariants", property, "%s", message) }),
 	}
 	if options != nil {
 		options(&o)

@@ -6,23 +6,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Observer is called when a replica takes a step, so that a checker can
-// follow the protocol.
-//
-//seedbed:simulated
-type Observer interface {
-	// Stored is called when a replica has stored a version.
-	Stored(node sim.NodeID, key string, version Version)
-	// QueryBegan is called when a replica begins a query phase.
-	QueryBegan(node sim.NodeID, phase PhaseID, key string)
-	// QueryEnded is called when a read quorum has answered; latest is the
-	// greatest timestamp.
-	QueryEnded(node sim.NodeID, phase PhaseID, key string, latest Timestamp)
-	// Propagated is called when a write quorum has this version or a newer one.
-	Propagated(key string, timestamp Timestamp)
-}
-
-// Invariants is an [Observer] that checks what the proof of linearizability
+// Invariants checks what the proof of linearizability
 // needs:
 //
 //   - "unique timestamps": no two values of a key have the same timestamp.
@@ -53,7 +37,8 @@ func NewInvariants(report func(key, property, message string)) *Invariants {
 	}
 }
 
-// Stored implements [Observer]. It checks that timestamps are unique.
+// Stored is called when a replica has stored a version.
+// It checks that timestamps are unique.
 func (v *Invariants) Stored(node sim.NodeID, key string, version Version) {
 	at := stamped{key, version.Timestamp}
 	other, known := v.values[at]
@@ -63,12 +48,14 @@ func (v *Invariants) Stored(node sim.NodeID, key string, version Version) {
 	v.values[at] = version.Value
 }
 
-// QueryBegan implements [Observer].
+// QueryBegan is called when a replica begins a query phase.
 func (v *Invariants) QueryBegan(node sim.NodeID, phase PhaseID, key string) {
 	v.expected[observedPhase{node, phase}] = v.completed[key]
 }
 
-// QueryEnded implements [Observer]. It checks that quorums meet.
+// QueryEnded is called when a read quorum has answered; latest is the
+// greatest timestamp.
+// It checks that quorums meet.
 func (v *Invariants) QueryEnded(node sim.NodeID, phase PhaseID, key string, latest Timestamp) {
 	at := observedPhase{node, phase}
 	if expected := v.expected[at]; latest.compare(expected) < 0 {
@@ -77,7 +64,7 @@ func (v *Invariants) QueryEnded(node sim.NodeID, phase PhaseID, key string, late
 	delete(v.expected, at)
 }
 
-// Propagated implements [Observer].
+// Propagated is called when a write quorum has this version or a newer one.
 func (v *Invariants) Propagated(key string, timestamp Timestamp) {
 	if timestamp.compare(v.completed[key]) > 0 {
 		v.completed[key] = timestamp

@@ -38,8 +38,8 @@ type answer struct {
 // query begins a query phase.
 func (r *Replica) query(client sim.NodeID, m *Query) {
 	id := r.nextPhase()
-	if r.options.Observer != nil {
-		r.options.Observer.QueryBegan(r.env.ID(), id, m.Key)
+	if r.options.Invariants != nil {
+		r.options.Invariants.QueryBegan(r.env.ID(), id, m.Key)
 	}
 	r.begin(&phase{PhaseID: id, client: client, request: &Get{id, m.Key}, quorum: r.options.R, key: m.Key})
 }
@@ -122,8 +122,8 @@ func (r *Replica) endQuery(p *phase) {
 		r.env.Sometimes("the replicas of a read quorum had different versions", holders < p.answered.Len())
 	}
 	r.env.Point(queryEnds)
-	if r.options.Observer != nil {
-		r.options.Observer.QueryEnded(r.env.ID(), p.PhaseID, p.key, p.latest.Timestamp)
+	if r.options.Invariants != nil {
+		r.options.Invariants.QueryEnded(r.env.ID(), p.PhaseID, p.key, p.latest.Timestamp)
 	}
 	r.env.Send(p.client, &Found{p.latest, p.held})
 }
@@ -153,8 +153,8 @@ func (r *Replica) putReply(from sim.NodeID, m *PutReply) {
 	p.done = true
 	r.notePropagated(p)
 	r.env.Point(propagationEnds)
-	if r.options.Observer != nil {
-		r.options.Observer.Propagated(p.key, p.latest.Timestamp)
+	if r.options.Invariants != nil {
+		r.options.Invariants.Propagated(p.key, p.latest.Timestamp)
 	}
 	r.env.Send(p.client, &Propagated{p.latest.Timestamp})
 }

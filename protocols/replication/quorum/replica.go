@@ -21,8 +21,8 @@ type Options struct {
 	PhaseTimeout time.Duration // after which a phase is removed; default 1 s
 	Compact      int           // number of outdated records at which the log is compacted; default 100
 
-	Rules    *Rules   // default: Correct()
-	Observer Observer // default: none
+	Rules      *Rules      // default: Correct()
+	Invariants *Invariants // default: none
 }
 
 func (o Options) withDefaults() Options {
@@ -144,7 +144,7 @@ func (r *Replica) store(key string, version Version) {
 	}
 	r.env.Point(versionTaken)
 	r.data.compact(r.options.Compact)
-	if r.options.Observer != nil {
-		r.options.Observer.Stored(r.env.ID(), key, version)
+	if r.options.Invariants != nil {
+		r.options.Invariants.Stored(r.env.ID(), key, version)
 	}
 }
