@@ -9,14 +9,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// Errors of a [Client].
-var (
-	// ErrUnknown means that no answer arrived in time, or that the server has restarted. A
-	// write may have taken effect, or may do so later.
-	ErrUnknown = rpc.ErrUnknown
-	// ErrNotConnected means that the request was not sent.
-	ErrNotConnected = errors.New("the server does not answer: nothing was sent")
-)
+// ErrNotConnected means that the request was not sent.
+var ErrNotConnected = errors.New("the server does not answer: nothing was sent")
 
 // A Client is a process's connection to a [Server].
 type Client struct {
@@ -36,7 +30,8 @@ func NewClient(p *sim.Process, server sim.NodeID) *Client {
 // Requests returns how many requests the client has sent. They are numbered from 1.
 func (c *Client) Requests() uint64 { return c.number }
 
-// Do carries out a [history.Read], [history.Write] or [history.Delete].
+// Do carries out a [history.Read], [history.Write] or [history.Delete]. The error [rpc.ErrUnknown] means that no
+// answer arrived in time, or that the server has restarted. A write may have taken effect, or may do so later.
 func (c *Client) Do(in history.Input) (history.Output, error) {
 	answer, err := c.ask(&Request{Input: in})
 	if err != nil {
@@ -90,7 +85,7 @@ func (c *Client) ask(m *Request) (answer sim.Message, err error) {
 	answer, err = c.process.Call(c.server, m, c.Timeout)
 	if _, closed := answer.(*Closed); closed || err != nil {
 		c.incarnation = 0
-		return nil, ErrUnknown
+		return nil, rpc.ErrUnknown
 	}
 	return answer, nil
 }

@@ -34,9 +34,7 @@ func NewInvariants(report func(property, message string)) *Invariants {
 }
 
 // BecameLeader is called when node became leader of term. The function digest returns the
-// digest of its log up to an index, and whether that is known.
-// It checks election safety and leader
-// completeness.
+// digest of its log up to an index, and whether that is known. It checks election safety and leader completeness.
 func (v *Invariants) BecameLeader(node sim.NodeID, term uint64, digest func(index uint64) (uint64, bool)) {
 	if other, ok := v.leaders[term]; ok && other != node {
 		v.report("election safety", fmt.Sprintf("election safety (§5.2): nodes %v and %v both lead term %d", other, node, term))
@@ -83,8 +81,7 @@ func (v *Invariants) Truncated(node sim.NodeID, leads bool, index uint64) {
 }
 
 // Committed is called when node, the leader of term, committed all entries up to index.
-// It checks that an index is committed with the
-// same log in all terms.
+// It checks that an index is committed with the same log in all terms.
 func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
 	if c, ok := v.committed.get(index); ok {
 		if c.digest != digest {
@@ -97,8 +94,7 @@ func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
 }
 
 // Applied is called when node applied all entries up to index, or installed a snapshot of
-// them.
-// It checks state machine safety.
+// them. It checks state machine safety.
 func (v *Invariants) Applied(node sim.NodeID, index, digest uint64) {
 	if other, ok := v.applied.get(index); ok && other != digest {
 		v.report("state machine safety", fmt.Sprintf("state machine safety (§5.4.3): node %v has applied different entries up to %d than another node", node, index))

@@ -10,13 +10,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// Errors of a [Client].
-var (
-	// ErrAborted means that the transaction had no effect and never will.
-	ErrAborted = errors.New("the transaction is aborted")
-	// ErrUnknown means that no answer arrived in time. The transaction may be committed, or may still be.
-	ErrUnknown = rpc.ErrUnknown
-)
+// ErrAborted means that the transaction had no effect and never will.
+var ErrAborted = errors.New("the transaction is aborted")
 
 // A Client executes transactions on behalf of a process, one after the other.
 type Client struct {
@@ -37,7 +32,7 @@ func NewClient(p *sim.Process, coordinators []sim.NodeID) *Client {
 
 // Do executes a [history.Txn], which reads lists and appends to them. If it is aborted, the caller can try again, with the
 // same steps or others. The next transaction counts as old as the one that was aborted, so that it is not
-// aborted forever.
+// aborted forever. After [rpc.ErrUnknown] the transaction may be committed, or may still be.
 func (c *Client) Do(in history.Input) (history.Output, error) {
 	deadline := c.Begin()
 	if c.age > 0 {
@@ -60,7 +55,7 @@ func (c *Client) Do(in history.Input) (history.Output, error) {
 	c.age = 0
 	c.pauses.Reset()
 	if err != nil || outcome.Result == Unknown {
-		return history.Output{}, ErrUnknown
+		return history.Output{}, rpc.ErrUnknown
 	}
 	return history.Answer(outcome.Steps...), nil
 }
@@ -72,5 +67,5 @@ func (c *Client) execute(coordinator sim.NodeID, m *Execute, deadline time.Durat
 			return answer.(*Outcome), nil
 		}
 	}
-	return nil, ErrUnknown
+	return nil, rpc.ErrUnknown
 }

@@ -59,13 +59,12 @@ func newWorkload(c *cluster) workload {
 
 // echo is the workload in which a node returns what it gets.
 type echo struct {
-	cluster *cluster
-	wrong   []checkers.Violation
+	wrong []checkers.Violation
 }
 
 func newEcho(c *cluster) workload {
 	c.availability = 1 // Maelstrom takes a missing reply for a wrong one
-	e := &echo{cluster: c}
+	e := &echo{}
 	c.driver().CheckEarly(func(*history.History) bool { return e.wrong != nil })
 	return e
 }

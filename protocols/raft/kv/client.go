@@ -9,14 +9,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// Errors of a [Client].
-var (
-	// ErrUnknown means that the operation may have taken effect, or may still do
-	// so.
-	ErrUnknown = rpc.ErrUnknown
-	// ErrNotDone means that the operation had no effect and will have none.
-	ErrNotDone = errors.New("no server accepted the request: it had no effect")
-)
+// ErrNotDone means that the operation had no effect and will have none.
+var ErrNotDone = errors.New("no server accepted the request: it had no effect")
 
 // A Client executes a process's operations on the store, in a client session.
 type Client struct {
@@ -65,7 +59,7 @@ func (c *Client) Do(in history.Input) (history.Output, error) {
 	}
 	if reply.Status != raft.OK { // the session has expired; an earlier try may have taken effect
 		c.session = 0
-		return history.Output{}, ErrUnknown
+		return history.Output{}, rpc.ErrUnknown
 	}
 	return decodeOutput(reply.Result), nil
 }

@@ -10,6 +10,7 @@ import (
 	"seedbed.example/network"
 	"seedbed.example/protocols/raft"
 	"seedbed.example/protocols/raft/kv"
+	"seedbed.example/protocols/rpc"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
@@ -133,7 +134,7 @@ func TestErrorSaysWhetherOperationMayHaveEffect(t *testing.T) {
 		if _, err := c.Do(write); !errors.Is(err, kv.ErrNotDone) {
 			t.Errorf("a write for which no session was to be had: %v", err)
 		}
-		if _, err := c.Do(history.Input{F: history.Read, Key: "a"}); !errors.Is(err, kv.ErrUnknown) {
+		if _, err := c.Do(history.Input{F: history.Read, Key: "a"}); !errors.Is(err, rpc.ErrUnknown) {
 			t.Errorf("a read that nobody answers: %v", err)
 		}
 		for _, id := range servers {
@@ -145,7 +146,7 @@ func TestErrorSaysWhetherOperationMayHaveEffect(t *testing.T) {
 		for _, id := range servers {
 			w.Crash(id)
 		}
-		if _, err := c.Do(write); !errors.Is(err, kv.ErrUnknown) {
+		if _, err := c.Do(write); !errors.Is(err, rpc.ErrUnknown) {
 			t.Errorf("a write that nobody answers: %v", err)
 		}
 	})
@@ -167,7 +168,7 @@ func TestClientOpensNewSessionAfterExpiry(t *testing.T) {
 		if err := append(other, "2"); err != nil {
 			t.Error(err)
 		}
-		if err := append(one, "3"); !errors.Is(err, kv.ErrUnknown) {
+		if err := append(one, "3"); !errors.Is(err, rpc.ErrUnknown) {
 			t.Error("without its session:", err)
 		}
 		if err := append(one, "4"); err != nil {

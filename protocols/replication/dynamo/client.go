@@ -11,10 +11,6 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// ErrUnknown means that no answer arrived in time. A write may have taken effect, or may
-// do so later.
-var ErrUnknown = rpc.ErrUnknown
-
 // A Client reads and writes on behalf of a process. It knows which nodes store a key and
 // sends its requests to one of them, which coordinates the operation (section 6.4 of the
 // paper).

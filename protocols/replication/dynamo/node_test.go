@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/protocols/rpc"
 	"seedbed.example/sim"
 )
 
@@ -81,10 +82,10 @@ func TestStrictQuorumsNeedHomeNodes(t *testing.T) {
 	c := newCluster(t, 5, Options{Strict: true})
 	c.Crash(2)
 	c.Crash(3)
-	if _, err := c.put("ann", 1, "x", "apples"); !errors.Is(err, ErrUnknown) {
+	if _, err := c.put("ann", 1, "x", "apples"); !errors.Is(err, rpc.ErrUnknown) {
 		t.Errorf("a write with one home node: %v", err)
 	}
-	if _, err := c.get("ann", 1, "x"); !errors.Is(err, ErrUnknown) {
+	if _, err := c.get("ann", 1, "x"); !errors.Is(err, rpc.ErrUnknown) {
 		t.Errorf("a read with one home node: %v", err)
 	}
 }

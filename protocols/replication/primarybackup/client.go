@@ -6,10 +6,6 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// ErrUnknown means that no answer arrived in time. The operation may have taken
-// effect, or may do so later.
-var ErrUnknown = rpc.ErrUnknown
-
 // A Client is a session of a process with the store. It sends updates to the
 // primary, and reads to the replica that answered the last one.
 type Client struct {
@@ -46,7 +42,7 @@ func replyKind(reply *Reply) (rpc.ReplyKind, sim.NodeID) {
 	}
 }
 
-// Do carries out one operation. The error is [ErrUnknown].
+// Do carries out one operation. The error is [rpc.ErrUnknown].
 func (c *Client) Do(in history.Input) (history.Output, error) {
 	servers, request := c.updates, sim.Message(&Read{in})
 	if in.F == history.Read {

@@ -64,8 +64,7 @@ func (v *Invariants) Losses() Losses {
 // PrimaryBegan is called when a replica becomes primary. Its log ends at
 // last. The function returns the digest of the log up to an index, if the
 // log still has it.
-// It checks "one primary" and "primary
-// completeness".
+// It checks "one primary" and "primary completeness".
 func (v *Invariants) PrimaryBegan(node sim.NodeID, view, last uint64, digest func(uint64) (uint64, bool)) {
 	if other, ok := v.primaries[view]; ok && other != node {
 		v.report("one primary", fmt.Sprintf("one primary: nodes %v and %v are both primary of view %d", other, node, view))

@@ -8,14 +8,8 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// Errors of a [Client].
-var (
-	// ErrUnknown means that no answer arrived in time. A write may have taken
-	// effect, or may do so later.
-	ErrUnknown = rpc.ErrUnknown
-	// ErrNotDone means that the write had no effect and never will.
-	ErrNotDone = errors.New("no read quorum answered: nothing was written")
-)
+// ErrNotDone means that the write had no effect and never will.
+var ErrNotDone = errors.New("no read quorum answered: nothing was written")
 
 // A Client reads and writes registers on behalf of a process.
 type Client struct {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/protocols/rpc"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -53,7 +54,7 @@ func TestClientDoesNotReuseNumberAfterTimeout(t *testing.T) {
 		c.Delay(1, "GetReply", time.Second, 2)
 		c.ask(c.Servers[:2], rules, func(client *Client) { // first replica 1
 			client.Try = client.Deadline
-			if err := client.Write("x", "timed out"); !errors.Is(err, ErrUnknown) {
+			if err := client.Write("x", "timed out"); !errors.Is(err, rpc.ErrUnknown) {
 				t.Error("the first write:", err)
 			}
 			if err := client.Write("x", "next"); err != nil {
@@ -82,7 +83,7 @@ func TestClientErrorSaysWhetherWriteMayHaveEffect(t *testing.T) {
 		for _, id := range c.Servers {
 			c.Delay(id, "PutReply", time.Hour)
 		}
-		if _, err := client.Do(write); !errors.Is(err, ErrUnknown) {
+		if _, err := client.Do(write); !errors.Is(err, rpc.ErrUnknown) {
 			t.Error("write that no replica acknowledges:", err)
 		}
 		c.Crash(1)
@@ -90,7 +91,7 @@ func TestClientErrorSaysWhetherWriteMayHaveEffect(t *testing.T) {
 		if _, err := client.Do(write); !errors.Is(err, ErrNotDone) {
 			t.Error("write without a read quorum:", err)
 		}
-		if _, err := client.Do(read); !errors.Is(err, ErrUnknown) {
+		if _, err := client.Do(read); !errors.Is(err, rpc.ErrUnknown) {
 			t.Error("read without a read quorum:", err)
 		}
 	})
