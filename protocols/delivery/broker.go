@@ -44,7 +44,6 @@ func NewBroker(o Options) *Broker { return &Broker{options: o.withDefaults()} }
 // Start implements [sim.Node]. All consumers have to join their groups again.
 func (b *Broker) Start(env sim.Env) {
 	narrate.Attach(env, b.sketch)
-	narrate.CaptionWith(env, caption)
 	b.env, b.last = env, make(map[uint64]uint64)
 	b.flush, b.expire = env.NewTimer(b.onFlush), env.NewTimer(b.onExpire)
 	b.log = stable.Open(env, "log", func(entry []byte) error {

@@ -92,16 +92,8 @@ func (m *Rebalanced) String() string {
 	return fmt.Sprintf("%v in generation %d", partitionList(m.Partitions), m.Generation)
 }
 
-// caption describes the messages that have no String method.
-func caption(v any, _ sketch.Names) string {
-	switch v.(type) {
-	case *Committed:
-		return "the offset is stored"
-	case *Refused:
-		return "the generation is old"
-	}
-	return ""
-}
+func (*Committed) String() string { return "the offset is stored" }
+func (*Refused) String() string   { return "the generation is old" }
 
 // describeRecords returns a text such as "records 1.1 and 1.2".
 func describeRecords(texts []string) string {

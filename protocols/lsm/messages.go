@@ -67,16 +67,8 @@ func (m *Page) String() string {
 	return fmt.Sprintf("%s as of write %d", prose.Count(len(m.Rows), "row"), m.Snapshot)
 }
 
-// caption describes the messages that have no String method.
-func caption(v any, _ sketch.Names) string {
-	switch v.(type) {
-	case *Connect:
-		return "a new connection"
-	case *Closed:
-		return "the server has restarted"
-	}
-	return ""
-}
+func (*Connect) String() string { return "a new connection" }
+func (*Closed) String() string  { return "the server has restarted" }
 
 // shorten returns the beginning of a text.
 func shorten(text string) string {

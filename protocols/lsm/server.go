@@ -73,7 +73,6 @@ func NewServer(o Options) *Server { return &Server{options: o.withDefaults()} }
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
 	narrate.Attach(env, s.sketch)
-	narrate.CaptionWith(env, caption)
 	s.env, s.requests, s.scans = env, make(map[sim.NodeID]uint64), make(map[sim.NodeID]uint64)
 	var err error
 	if s.store, err = open(env.Disk(), &s.options, env.Point); err != nil {

@@ -136,39 +136,14 @@ func (m *Abort) String() string   { return m.ID.String() }
 func (m *Ack) String() string     { return m.ID.String() + " is committed here" }
 func (m *Inquire) String() string { return "the outcome of " + m.ID.String() }
 
-func (m *Phase1a) String() string { return fmt.Sprintf("%v, ballot %d", m.ID, m.Ballot) }
-func (m *Phase2a) String() string {
-	return fmt.Sprintf("%v, ballot %d: %s", m.ID, m.Ballot, describeVotes(m.Votes))
-}
-func (m *Phase2b) String() string {
-	return fmt.Sprintf("%v, ballot %d: %s", m.ID, m.Ballot, describeVotes(m.Votes))
-}
+func (m *Phase1a) String() string   { return fmt.Sprintf("%v, ballot %d", m.ID, m.Ballot) }
 func (m *Preempted) String() string { return fmt.Sprintf("%v, by ballot %d", m.ID, m.Ballot) }
-
-func (m *Phase1b) String() string {
-	votes := make([]Vote, len(m.Accepted))
-	for i, a := range m.Accepted {
-		votes[i] = a.Vote
-	}
-	return fmt.Sprintf("%v, ballot %d: %s", m.ID, m.Ballot, describeVotes(votes))
-}
 
 func (m *Vote) String() string {
 	if !m.Yes {
 		return "no for " + m.ID.String()
 	}
 	return "yes for " + describe(m.ID, m.Steps)
-}
-
-func describeVotes(votes []Vote) string {
-	var all []string
-	for _, v := range votes {
-		all = append(all, fmt.Sprintf("%v %s", v.Shard, map[bool]string{true: "yes", false: "no"}[v.Yes]))
-	}
-	if all == nil {
-		return "no votes"
-	}
-	return strings.Join(all, ", ")
 }
 
 func describe(id ID, steps []history.Step) string {
@@ -186,11 +161,17 @@ func describe(id ID, steps []history.Step) string {
 	return fmt.Sprintf("%v: %s", id, strings.Join(texts, ", "))
 }
 
-// caption describes the messages that have no String method, or that name shards.
+// caption describes the messages that have no String method, most of which name shards.
 func caption(v any, name sketch.Names) string {
 	switch m := v.(type) {
 	case *Begin:
 		return "a new transaction"
+	case *Phase1b:
+		votes := make([]Vote, len(m.Accepted))
+		for i, a := range m.Accepted {
+			votes[i] = a.Vote
+		}
+		return describeBallot(m.ID, m.Ballot, votes, name)
 	case *Phase2a:
 		return describeBallot(m.ID, m.Ballot, m.Votes, name)
 	case *Phase2b:
