@@ -66,13 +66,13 @@ func (l Lesson) runWorlds(ctx context.Context, place source.Place, dir string, f
 	}
 	test := worldsCommand(ctx, place, "-overlay", overlay)
 	test.Env = Environment(test.Env, from)
-	watcher := &worldWatcher{begins: func(world string) { source.ShowStage(ctx, fmt.Sprintf("running the world %q", world)) }}
-	test.Stdout, test.Stderr = watcher, watcher
+	var printed strings.Builder
+	test.Stdout, test.Stderr = &printed, &printed
 	result, err := testverdict.Run(test, testverdict.Seeds)
 	if err != nil || ctx.Err() != nil {
 		return Outcome{}, cmp.Or(ctx.Err(), err)
 	}
-	output := string(watcher.output)
+	output := printed.String()
 	o := ReadOutcome(output, result)
 	o.Repro = SavedFailure(output, dir)
 	return o, nil

@@ -87,7 +87,7 @@ func ReadOutcome(output string, result testverdict.Result) Outcome {
 		o.Verdict = checkers.Unknown
 	}
 	for _, at := range worldBegins.FindAllStringSubmatchIndex(output, -1) {
-		o.Held = append(o.Held, worldName(output[at[2]:at[3]]))
+		o.Held = append(o.Held, strings.ReplaceAll(output[at[2]:at[3]], "_", " "))
 		last = output[at[1]:]
 	}
 	switch n := len(o.Held); {

@@ -23,17 +23,6 @@ func ShowProgress(ctx context.Context, display *progress.Display, doing string) 
 	})
 }
 
-// ShowStage tells the work of a context, if it has one, that the compiling is over, and what it does now.
-func ShowStage(ctx context.Context, stage string) {
-	w, ok := ctx.Value(workKey{}).(*work)
-	if !ok {
-		return
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.stage = stage
-}
-
 // A BeginStep is how long work tells the command what it does next. The step uses the returned context, and calls end.
 type BeginStep func(ctx context.Context, doing string) (_ context.Context, end func())
 
@@ -49,8 +38,7 @@ type work struct {
 
 	mu       sync.Mutex
 	dirs     []string
-	compiled int    // never decreases, although a command removes its files at its end
-	stage    string // what comes after the compiling, or ""
+	compiled int // never decreases, although a command removes its files at its end
 }
 
 // compiler is [Place.Go] for a command that compiles. The work of the context, if it has one, counts its packages.
@@ -84,9 +72,6 @@ func (w *work) status() progress.Status {
 
 	// The time shows that the work goes on while it downloads, links or runs.
 	elapsed := time.Since(w.began).Truncate(time.Second)
-	if w.stage != "" {
-		return progress.Textf("%s: %v, %s", w.doing, elapsed, w.stage)
-	}
 	if w.compiled == 0 {
 		return progress.Textf("%s: %v", w.doing, elapsed)
 	}

@@ -35,8 +35,6 @@ func TestCountsPackagesInTheChosenDirectoryAndRemovesThem(t *testing.T) {
 
 	stop()
 	expect(`2 packages`)
-	ShowStage(ctx, "running it")
-	expect(`^building: \w+, running it$`)
 	if left, err := os.ReadDir(chosen); err != nil || len(left) > 0 {
 		t.Errorf("%v is left; error: %v", left, err)
 	}
