@@ -41,7 +41,7 @@ func TestGradesNamesThatAreNotUTF8(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, want := range []string{`M\x81ller`, `M\x94ller`} {
-		if row := rows[i]; row.Submission != want || row.Result != Pass || row.Code != "Übung" {
+		if row := rows[i]; row.Submission != want || row.Result != Pass || row.Code != "x9abung" {
 			t.Errorf("got %+v, want %s to pass", row, want)
 		}
 	}

@@ -2,16 +2,13 @@ package grading
 
 import (
 	"archive/zip"
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"io/fs"
 	"path"
 	"slices"
 	"strings"
-	"unicode/utf8"
 )
 
 func isZip(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
@@ -40,7 +37,7 @@ func openZip(file io.ReaderAt, size int64, l limits) (fs.FS, error) {
 	entries := make(map[string]bool)
 	for _, f := range archive.File {
 		// Tools of Windows write backslashes and old encodings. Package zip lists such names, but can't open them.
-		f.Name = strings.ReplaceAll(nameOf(&f.FileHeader), `\`, "/")
+		f.Name = toUTF8(strings.ReplaceAll(f.Name, `\`, "/"))
 		if err := l.checkDepth(f.Name); err != nil {
 			return nil, err
 		}
@@ -74,47 +71,9 @@ func (r *boundedReader) ReadAt(p []byte, offset int64) (int, error) {
 	return r.ReaderAt.ReadAt(p, offset)
 }
 
-// nameOf returns the name of a file as UTF-8. The flag for that says little: macOS writes UTF-8 without it.
-func nameOf(header *zip.FileHeader) string {
-	// Some tools add the name in UTF-8 as an extra field: a tag, a length, a version, a checksum of the other name.
-	const unicodePath, fieldHeader, nameOffset = 0x7075, 4, 5
-	for extra := header.Extra; len(extra) >= fieldHeader; {
-		tag, length := binary.LittleEndian.Uint16(extra), int(binary.LittleEndian.Uint16(extra[2:]))
-		end := min(fieldHeader+length, len(extra))
-		field := extra[fieldHeader:end]
-		extra = extra[end:]
-		if tag == unicodePath && len(field) > nameOffset &&
-			binary.LittleEndian.Uint32(field[1:]) == crc32.ChecksumIEEE([]byte(header.Name)) {
-			return toUTF8(string(field[nameOffset:]))
-		}
-	}
-	return toUTF8(header.Name)
-}
-
-// codePage437 has the characters for the bytes from 128.
-var codePage437 = []rune("ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐" +
-	"└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0")
-
-// toUTF8 reads each element of a path that is not UTF-8 in code page 437, as the format of zip files specifies. Nothing
-// records which code page a tool has really used. If it is another one, different names at least stay different.
-func toUTF8(name string) string {
-	elements := strings.Split(name, "/")
-	for i, element := range elements {
-		if utf8.ValidString(element) {
-			continue
-		}
-		var characters []rune
-		for _, b := range []byte(element) {
-			if b < utf8.RuneSelf {
-				characters = append(characters, rune(b))
-			} else {
-				characters = append(characters, codePage437[b-utf8.RuneSelf])
-			}
-		}
-		elements[i] = string(characters)
-	}
-	return strings.Join(elements, "/")
-}
+// toUTF8 replaces each byte of a path that is not UTF-8 by a text such as x9a. Nothing records which code page a tool
+// has used, but different names stay different.
+func toUTF8(name string) string { return strings.ReplaceAll(asText(name), `\x`, "x") }
 
 // zipFiles adds to the errors of package zip which file they are about, and what would be right.
 type zipFiles struct{ archive *zip.Reader }
