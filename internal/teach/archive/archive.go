@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"strings"
 
@@ -40,15 +39,31 @@ func Write(ctx context.Context, name string, platforms []string, begin source.Be
 	if err != nil {
 		return err
 	}
-	w := archive{zip.NewWriter(file), begin}
-	if err := errors.Join(w.fill(ctx, platforms), w.Close(), file.Close()); err != nil {
+	if err := errors.Join(pack(ctx, file, platforms, begin), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(name))
 	}
 	return nil
 }
 
-func (w archive) fill(ctx context.Context, platforms []string) error {
-	opening, end := w.begin(ctx, "finding the source")
+// pack collects the files in a temporary directory, and compresses that.
+func pack(ctx context.Context, out io.Writer, platforms []string, begin source.BeginStep) error {
+	dir, err := os.MkdirTemp("", "seedbed")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	if err := collect(ctx, dir, platforms, begin); err != nil {
+		return err
+	}
+	_, end := begin(ctx, "compressing")
+	defer end()
+	w := zip.NewWriter(out)
+	return errors.Join(w.AddFS(os.DirFS(dir)), w.Close())
+}
+
+// collect writes the files of the archive into a directory.
+func collect(ctx context.Context, dir string, platforms []string, begin source.BeginStep) error {
+	opening, end := begin(ctx, "finding the source")
 	built, err := source.Open(opening, "an archive")
 	end()
 	if err != nil {
@@ -62,117 +77,66 @@ func (w archive) fill(ctx context.Context, platforms []string) error {
 	if clone == "" {
 		return errors.New("an archive needs all of Seedbed, and this module has only vendored parts of it")
 	}
-	if err := w.copySource(ctx, clone); err != nil {
+	if err := copySource(ctx, clone, filepath.Join(dir, "seedbed")); err != nil {
 		return err
 	}
-	dir, err := os.MkdirTemp("", "seedbed")
+	vendoring, end := begin(ctx, "collecting modules")
+	vendor := filepath.Join(dir, "seedbed", "vendor")
+	_, err = source.Place{Dir: clone, Alone: true}.Go().Output(vendoring, "mod", "vendor", "-o", vendor)
+	end()
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
-
-	if err := w.addModules(ctx, clone, filepath.Join(dir, "vendor")); err != nil {
-		return err
-	}
 	for _, platform := range platforms {
-		if err := w.addProgram(ctx, built, platform, filepath.Join(dir, "program")); err != nil {
+		system, architecture, _ := strings.Cut(platform, "/")
+		name := "seedbed-" + system + "-" + architecture
+		if system == "windows" {
+			name += ".exe"
+		}
+		building, end := begin(ctx, "building the program for "+platform)
+		err := built.Build(building, system, architecture, filepath.Join(dir, "bin", name))
+		end()
+		if err != nil {
 			return err
 		}
 	}
-	if err := w.addPlayground(ctx, built, filepath.Join(dir, "playground")); err != nil {
-		return err
-	}
-	return w.add("START.txt", 0o666, strings.NewReader(fmt.Sprintf(archiveText, strings.ReplaceAll(platforms[0], "/", "-"))))
-}
-
-func (w archive) addModules(ctx context.Context, clone, scratch string) error {
-	ctx, end := w.begin(ctx, "collecting modules")
+	building, end := begin(ctx, "building the playground")
 	defer end()
-	if _, err := (source.Place{Dir: clone, Alone: true}).Go().Output(ctx, "mod", "vendor", "-o", scratch); err != nil {
+	if err := playground.Write(building, built, filepath.Join(dir, "playground")); err != nil {
 		return err
 	}
-	return w.copyAll("seedbed/vendor", scratch)
+	text := fmt.Appendf(nil, archiveText, strings.ReplaceAll(platforms[0], "/", "-"))
+	return os.WriteFile(filepath.Join(dir, "START.txt"), text, 0o666)
 }
 
-func (w archive) addProgram(ctx context.Context, built *source.Program, platform, scratch string) error {
-	ctx, end := w.begin(ctx, "building the program for "+platform)
-	defer end()
-	system, architecture, _ := strings.Cut(platform, "/")
-	if err := built.Build(ctx, system, architecture, scratch); err != nil {
-		return err
-	}
-	name := "bin/seedbed-" + system + "-" + architecture
-	if system == "windows" {
-		name += ".exe"
-	}
-	return w.copy(name, scratch)
-}
-
-func (w archive) addPlayground(ctx context.Context, built *source.Program, scratch string) error {
-	ctx, end := w.begin(ctx, "building the playground")
-	defer end()
-	if err := playground.Write(ctx, built, scratch); err != nil {
-		return err
-	}
-	return w.copyAll("playground", scratch)
-}
-
-// An archive is a zip file that is being written.
-type archive struct {
-	*zip.Writer
-	begin source.BeginStep
-}
-
-// copySource adds the files of Seedbed: of a clone those that git tracks, and of a downloaded module all.
-func (w archive) copySource(ctx context.Context, dir string) error {
+// copySource copies the files of Seedbed: of a clone those that git tracks, and of a downloaded module all.
+func copySource(ctx context.Context, dir, to string) error {
 	if _, err := os.Stat(filepath.Join(dir, ".git")); err != nil {
 		if _, err := os.Stat(filepath.Join(dir, "fleet")); err == nil { // a download lacks the nested modules
 			return fmt.Errorf("an archive needs a clone or a released version of Seedbed, and %s is a copy", dir)
 		}
-		return w.copyAll("seedbed", dir)
+		return os.CopyFS(to, os.DirFS(dir))
 	}
 	names, err := exec.CommandContext(ctx, "git", "-C", dir, "ls-files", "-z").Output()
 	if err != nil {
 		return fmt.Errorf("git ls-files in %s: %w", dir, err)
 	}
 	for name := range strings.SplitSeq(strings.TrimSuffix(string(names), "\x00"), "\x00") {
-		if err := w.copy(path.Join("seedbed", name), filepath.Join(dir, name)); err != nil {
+		if err := copyFile(filepath.Join(dir, name), filepath.Join(to, name)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// copyAll adds the files in a directory.
-func (w archive) copyAll(name, dir string) error {
-	return filepath.WalkDir(dir, func(file string, entry os.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
-		inside, err := filepath.Rel(dir, file)
-		return errors.Join(err, w.copy(path.Join(name, filepath.ToSlash(inside)), file))
-	})
-}
-
-func (w archive) copy(name, from string) error {
-	file, err := os.Open(from)
+func copyFile(from, to string) error {
+	info, err := os.Stat(from)
 	if err != nil {
 		return err
 	}
-	defer file.Close()
-	info, err := file.Stat()
+	text, err := os.ReadFile(from)
 	if err != nil {
 		return err
 	}
-	return w.add(name, info.Mode(), file)
-}
-
-func (w archive) add(name string, mode os.FileMode, text io.Reader) error {
-	header := &zip.FileHeader{Name: name, Method: zip.Deflate}
-	header.SetMode(mode | 0o200) // files in the module cache are read-only
-	to, err := w.CreateHeader(header)
-	if err == nil {
-		_, err = io.Copy(to, text)
-	}
-	return err
+	return errors.Join(os.MkdirAll(filepath.Dir(to), 0o777), os.WriteFile(to, text, info.Mode()))
 }
