@@ -62,7 +62,7 @@ func (a *archive) merge(s ORSet, from sim.NodeID, parts []*ORSet, r *Rules) ORSe
 		return s
 	}
 	for _, part := range parts[known:] {
-		s = a.trim(s.Merge(*part), r)
+		s = a.trim(s.merge(*part), r)
 	}
 	a.merged = with(a.merged, from, parts)
 	return s
@@ -74,7 +74,7 @@ func (a *archive) shared() []*ORSet { return slices.Clip(a.parts) }
 // complete returns a document with its whole set.
 func (a *archive) complete(d Document) Document {
 	if len(a.parts) > 0 {
-		d.Tags = d.Tags.Merge(a.all)
+		d.Tags = d.Tags.merge(a.all)
 	}
 	return d
 }

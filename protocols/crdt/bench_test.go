@@ -16,6 +16,6 @@ func BenchmarkMerge(b *testing.B) {
 		d[i%2], _ = d[i%2].apply(u, Tag(fmt.Sprint(i)), sim.NodeID(i%2+1), r)
 	}
 	for b.Loop() {
-		d[0].Merge(d[1], r)
+		d[0].merge(d[1], r)
 	}
 }

@@ -7,11 +7,11 @@ import "seedbed.example/sim"
 // larger one.
 type GCounter map[sim.NodeID]uint64
 
-// Add returns the counter after a replica has added n.
-func (c GCounter) Add(at sim.NodeID, n uint64) GCounter { return with(c, at, c[at]+n) }
+// add returns the counter after a replica has added n.
+func (c GCounter) add(at sim.NodeID, n uint64) GCounter { return with(c, at, c[at]+n) }
 
-// Merge returns the counter with the additions that are in one of the two.
-func (c GCounter) Merge(other GCounter, r *Rules) GCounter { return union(c, other, r.MergeCounts) }
+// merge returns the counter with the additions that are in one of the two.
+func (c GCounter) merge(other GCounter, r *Rules) GCounter { return union(c, other, r.MergeCounts) }
 
 // Value returns the sum of all additions.
 func (c GCounter) Value() uint64 {
@@ -26,19 +26,19 @@ func (c GCounter) Value() uint64 {
 // Otherwise the larger of two counts would not be the newer one.
 type PNCounter struct{ Added, Subtracted GCounter }
 
-// Add returns the counter after a replica has added n, which can be negative.
-func (c PNCounter) Add(at sim.NodeID, n int64) PNCounter {
+// add returns the counter after a replica has added n, which can be negative.
+func (c PNCounter) add(at sim.NodeID, n int64) PNCounter {
 	if n < 0 {
-		c.Subtracted = c.Subtracted.Add(at, uint64(-n))
+		c.Subtracted = c.Subtracted.add(at, uint64(-n))
 	} else {
-		c.Added = c.Added.Add(at, uint64(n))
+		c.Added = c.Added.add(at, uint64(n))
 	}
 	return c
 }
 
-// Merge returns the counter with what was added or subtracted in one of the two.
-func (c PNCounter) Merge(other PNCounter, r *Rules) PNCounter {
-	return PNCounter{c.Added.Merge(other.Added, r), c.Subtracted.Merge(other.Subtracted, r)}
+// merge returns the counter with what was added or subtracted in one of the two.
+func (c PNCounter) merge(other PNCounter, r *Rules) PNCounter {
+	return PNCounter{c.Added.merge(other.Added, r), c.Subtracted.merge(other.Subtracted, r)}
 }
 
 // Value returns the sum of all additions, minus what was subtracted.

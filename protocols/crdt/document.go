@@ -21,11 +21,11 @@ type Document struct {
 	Updates map[sim.NodeID]uint64
 }
 
-// Merge returns the document with the updates of both.
-func (d Document) Merge(other Document, r *Rules) Document {
+// merge returns the document with the updates of both.
+func (d Document) merge(other Document, r *Rules) Document {
 	return Document{
-		Views: d.Views.Merge(other.Views, r), Votes: d.Votes.Merge(other.Votes, r),
-		Tags: d.Tags.Merge(other.Tags), Title: d.Title.Merge(other.Title, r), Text: d.Text.Merge(other.Text),
+		Views: d.Views.merge(other.Views, r), Votes: d.Votes.merge(other.Votes, r),
+		Tags: d.Tags.merge(other.Tags), Title: d.Title.merge(other.Title, r), Text: d.Text.merge(other.Text),
 		Updates: union(d.Updates, other.Updates, larger),
 	}
 }
@@ -49,21 +49,21 @@ func (d Document) apply(u Update, tag Tag, at sim.NodeID, r *Rules) (Document, A
 	answer := Answer{Tag: tag}
 	switch u.Object {
 	case "views":
-		d.Views = d.Views.Add(at, uint64(u.Amount))
+		d.Views = d.Views.add(at, uint64(u.Amount))
 	case "votes":
-		d.Votes = d.Votes.Add(at, u.Amount)
+		d.Votes = d.Votes.add(at, u.Amount)
 	case "tags":
 		if u.Amount < 0 {
-			d.Tags, answer.Replaced = d.Tags.Remove(u.Value, r)
+			d.Tags, answer.Replaced = d.Tags.remove(u.Value, r)
 		} else {
-			d.Tags = d.Tags.Add(u.Value, tag)
+			d.Tags = d.Tags.add(u.Value, tag)
 		}
 	case "title":
-		d.Title = d.Title.Write(u.Value, at)
+		d.Title = d.Title.write(u.Value, at)
 		answer.Stamp = d.Title.Stamp
 	case "text":
 		answer.Replaced = slices.Sorted(maps.Keys(d.Text))
-		d.Text = d.Text.Write(u.Value, tag, at)
+		d.Text = d.Text.write(u.Value, tag, at)
 	}
 	d.Updates = with(d.Updates, at, d.Updates[at]+1)
 	return d, answer
@@ -83,7 +83,7 @@ func (d Document) change(u Update, a Answer, at sim.NodeID, r *Rules) Document {
 			part.Tags.Removed = with(part.Tags.Removed, r.Removal(tag, u.Value), true)
 		}
 	case u.Object == "tags":
-		part.Tags = part.Tags.Add(u.Value, a.Tag)
+		part.Tags = part.Tags.add(u.Value, a.Tag)
 	case u.Object == "title":
 		part.Title = d.Title
 	case u.Object == "text":
@@ -95,8 +95,8 @@ func (d Document) change(u Update, a Answer, at sim.NodeID, r *Rules) Document {
 // Values returns the value of each object, as a text.
 func (d Document) Values(r *Rules) map[string]string {
 	return map[string]string{
-		"views": fmt.Sprint(d.Views.Value()), "votes": fmt.Sprint(d.Votes.Value()), "tags": fmt.Sprint(d.Tags.Elements(r)),
-		"title": d.Title.Value, "text": fmt.Sprint(d.Text.Values()),
+		"views": fmt.Sprint(d.Views.Value()), "votes": fmt.Sprint(d.Votes.Value()), "tags": fmt.Sprint(d.Tags.elements(r)),
+		"title": d.Title.Value, "text": fmt.Sprint(d.Text.values()),
 	}
 }
 

@@ -29,9 +29,9 @@ func NewInvariants(rules *Rules, report func(object, property, message string)) 
 	return &Invariants{rules: rules, report: report, first: make(map[string]observation)}
 }
 
-// Changed is called when the document of a replica has changed. The document has all values, but of many removed
+// onChanged is called when the document of a replica has changed. The document has all values, but of many removed
 // additions only the latest.
-func (i *Invariants) Changed(replica sim.NodeID, d Document) {
+func (i *Invariants) onChanged(replica sim.NodeID, d Document) {
 	updates, values := fmt.Sprint(d.Updates), d.Values(i.rules)
 	first, known := i.first[updates]
 	if !known {

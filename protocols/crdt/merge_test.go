@@ -17,7 +17,7 @@ func drawDocuments(t *rapid.T, r *Rules) []Document {
 	for range rapid.IntRange(0, 15).Draw(t, "steps") {
 		at := rapid.IntRange(0, 2).Draw(t, "replica")
 		if rapid.Bool().Draw(t, "merge") {
-			replicas[at] = replicas[at].Merge(replicas[rapid.IntRange(0, 2).Draw(t, "other")], r)
+			replicas[at] = replicas[at].merge(replicas[rapid.IntRange(0, 2).Draw(t, "other")], r)
 			continue
 		}
 		updates++
@@ -35,7 +35,7 @@ func drawDocuments(t *rapid.T, r *Rules) []Document {
 
 // broken returns the first law that merges of these documents break, with the difference.
 func broken(d []Document, r *Rules) (law, difference string) {
-	merge := func(a, b Document) Document { return a.Merge(b, r) }
+	merge := func(a, b Document) Document { return a.merge(b, r) }
 	for _, c := range []struct {
 		law  string
 		a, b Document
@@ -100,7 +100,7 @@ func TestMergedValues(t *testing.T) {
 			return d
 		}
 		common := update(Document{}, c.before, "1", 1)
-		merged := update(common, c.left, "2", 1).Merge(update(common, c.right, "3", 2), r)
+		merged := update(common, c.left, "2", 1).merge(update(common, c.right, "3", 2), r)
 		if got := merged.Values(r)[c.object]; got != c.want {
 			t.Errorf("%s: %v, and then %v and %v: got %s, want %s", c.object, c.before, c.left, c.right, got, c.want)
 		}

@@ -27,13 +27,13 @@ func (s Stamp) Compare(other Stamp) int {
 	return cmp.Or(cmp.Compare(s.Time, other.Time), cmp.Compare(s.Replica, other.Replica))
 }
 
-// Write returns the register after a write.
-func (w LWWRegister) Write(value string, at sim.NodeID) LWWRegister {
+// write returns the register after a write.
+func (w LWWRegister) write(value string, at sim.NodeID) LWWRegister {
 	return LWWRegister{value, Stamp{w.Stamp.Time + 1, at}}
 }
 
-// Merge returns the register with the last write.
-func (w LWWRegister) Merge(other LWWRegister, r *Rules) LWWRegister {
+// merge returns the register with the last write.
+func (w LWWRegister) merge(other LWWRegister, r *Rules) LWWRegister {
 	if r.Newer(other.Stamp, w.Stamp) {
 		return other
 	}
@@ -51,8 +51,8 @@ type Version struct {
 	Seen  map[sim.NodeID]uint64
 }
 
-// Write returns the register after a write.
-func (v MVRegister) Write(value string, tag Tag, at sim.NodeID) MVRegister {
+// write returns the register after a write.
+func (v MVRegister) write(value string, tag Tag, at sim.NodeID) MVRegister {
 	var seen map[sim.NodeID]uint64
 	for _, version := range v { //seedbed:allow a maximum does not depend on the order
 		seen = union(seen, version.Seen, larger)
@@ -60,8 +60,8 @@ func (v MVRegister) Write(value string, tag Tag, at sim.NodeID) MVRegister {
 	return MVRegister{tag: {value, with(seen, at, seen[at]+1)}}
 }
 
-// Merge returns the register without the versions that another one has seen.
-func (v MVRegister) Merge(other MVRegister) MVRegister {
+// merge returns the register without the versions that another one has seen.
+func (v MVRegister) merge(other MVRegister) MVRegister {
 	merged := union(v, other, func(version, _ Version) Version { return version })
 	maps.DeleteFunc(merged, func(_ Tag, version Version) bool {
 		for _, later := range merged { //seedbed:allow whether there is one does not depend on the order
@@ -79,8 +79,8 @@ func (v Version) replaces(other Version) bool {
 	return maps.Equal(union(v.Seen, other.Seen, larger), v.Seen) && !maps.Equal(v.Seen, other.Seen)
 }
 
-// Values returns all values, sorted.
-func (v MVRegister) Values() []string {
+// values returns all values, sorted.
+func (v MVRegister) values() []string {
 	var values []string
 	for _, version := range v {
 		values = append(values, version.Value)

@@ -70,7 +70,7 @@ type state struct {
 
 // merge returns the state with what a later one has.
 func (s state) merge(later state, r *Rules) state {
-	return state{s.Document.Merge(later.Document, r), union(s.Executed, later.Executed, func(_, last *Executed) *Executed { return last })}
+	return state{s.Document.merge(later.Document, r), union(s.Executed, later.Executed, func(_, last *Executed) *Executed { return last })}
 }
 
 // New returns a replica.
@@ -110,7 +110,7 @@ func (r *Replica) Receive(from sim.NodeID, m sim.Message) {
 	case *Request:
 		r.execute(from, m)
 	case *Gossip:
-		document := r.state.Document.Merge(m.Document, r.rules)
+		document := r.state.Document.merge(m.Document, r.rules)
 		document.Tags = r.archive.merge(document.Tags, from, m.Archived, r.rules)
 		r.noteMerge(from, m.Document, document)
 		r.change(document)
@@ -155,7 +155,7 @@ func (r *Replica) change(document Document) {
 	document.Tags = r.archive.trim(document.Tags, r.rules)
 	r.state.Document = document
 	if r.options.Invariants != nil {
-		r.options.Invariants.Changed(r.env.ID(), document)
+		r.options.Invariants.onChanged(r.env.ID(), document)
 	}
 }
 

@@ -20,15 +20,15 @@ type ORSet struct {
 // A Tag identifies an update among all.
 type Tag string
 
-// Add returns the set with an element.
-func (s ORSet) Add(element string, tag Tag) ORSet {
+// add returns the set with an element.
+func (s ORSet) add(element string, tag Tag) ORSet {
 	s.Added = with(s.Added, tag, element)
 	return s
 }
 
-// Remove returns the set without an element, and the tags of the additions that this
+// remove returns the set without an element, and the tags of the additions that this
 // removes.
-func (s ORSet) Remove(element string, r *Rules) (ORSet, []Tag) {
+func (s ORSet) remove(element string, r *Rules) (ORSet, []Tag) {
 	var seen []Tag
 	for _, tag := range s.Tags(r) {
 		if s.Added[tag] == element {
@@ -41,8 +41,8 @@ func (s ORSet) Remove(element string, r *Rules) (ORSet, []Tag) {
 	return s, seen
 }
 
-// Merge returns the set with the additions and removals that are in one of the two.
-func (s ORSet) Merge(other ORSet) ORSet {
+// merge returns the set with the additions and removals that are in one of the two.
+func (s ORSet) merge(other ORSet) ORSet {
 	return ORSet{
 		union(s.Added, other.Added, func(element, _ string) string { return element }),
 		union(s.Removed, other.Removed, func(_, _ bool) bool { return true }),
@@ -54,8 +54,8 @@ func (s ORSet) Tags(r *Rules) []Tag {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.Added)), func(tag Tag) bool { return s.Removed[r.Removal(tag, s.Added[tag])] })
 }
 
-// Elements returns the elements of the set, sorted.
-func (s ORSet) Elements(r *Rules) []string {
+// elements returns the elements of the set, sorted.
+func (s ORSet) elements(r *Rules) []string {
 	var elements []string
 	for _, tag := range s.Tags(r) {
 		elements = append(elements, s.Added[tag])

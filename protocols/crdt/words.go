@@ -19,14 +19,14 @@ func (d Document) describeObject(object string, r *Rules) (text string, changed 
 	case "votes":
 		return fmt.Sprint(d.Votes.Value()), len(d.Votes.Added)+len(d.Votes.Subtracted) > 0
 	case "tags":
-		return sketch.And(d.Tags.Elements(r)), len(d.Tags.Added) > 0
+		return sketch.And(d.Tags.elements(r)), len(d.Tags.Added) > 0
 	case "title":
 		if d.Title.Stamp == (Stamp{}) {
 			return sketch.None, false
 		}
 		return strconv.Quote(d.Title.Value), true
 	default:
-		values := d.Text.Values()
+		values := d.Text.values()
 		for i, value := range values {
 			values[i] = strconv.Quote(value)
 		}

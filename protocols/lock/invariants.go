@@ -26,8 +26,8 @@ func NewInvariants(o Options, report func(lock, property, message string)) *Inva
 	return &Invariants{lease: o.withDefaults().Lease, report: report, grants: make(map[string]grant)}
 }
 
-// Granted is called when a lock is granted, at a time on the clock of the server.
-func (i *Invariants) Granted(lock string, holder sim.NodeID, at time.Duration) {
+// onGranted is called when a lock is granted, at a time on the clock of the server.
+func (i *Invariants) onGranted(lock string, holder sim.NodeID, at time.Duration) {
 	last, held := i.grants[lock]
 	if age := at - last.at; held && holder != last.holder && age < i.lease {
 		i.report(lock, "mutual exclusion", fmt.Sprintf("lock %s is granted to node %v, %v after it was granted to node %v for %v",
@@ -36,5 +36,5 @@ func (i *Invariants) Granted(lock string, holder sim.NodeID, at time.Duration) {
 	i.grants[lock] = grant{holder, at}
 }
 
-// Released is called when a lock is given back.
-func (i *Invariants) Released(lock string) { delete(i.grants, lock) }
+// onReleased is called when a lock is given back.
+func (i *Invariants) onReleased(lock string) { delete(i.grants, lock) }

@@ -70,7 +70,7 @@ func (s *Server) Receive(from sim.NodeID, m sim.Message) {
 		if l := s.locks[m.Lock]; l != nil && l.token == m.Token {
 			l.expires = 0
 			if s.options.Invariants != nil {
-				s.options.Invariants.Released(m.Lock)
+				s.options.Invariants.onReleased(m.Lock)
 			}
 		}
 	}
@@ -95,7 +95,7 @@ func (s *Server) acquire(from sim.NodeID, m *Acquire) {
 		s.save()
 	}
 	if s.options.Invariants != nil {
-		s.options.Invariants.Granted(m.Lock, l.holder, now)
+		s.options.Invariants.onGranted(m.Lock, l.holder, now)
 	}
 	s.env.Send(from, &Granted{Token: l.token, Lease: s.options.Lease})
 }

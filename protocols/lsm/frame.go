@@ -14,8 +14,8 @@ const frameHeader = 8
 // castagnoli is the polynomial for which processors have instructions.
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// ErrCorrupt is the error for data that was durable, and is damaged or missing.
-var ErrCorrupt = errors.New("data on disk is damaged or missing")
+// errCorrupt is the error for data that was durable, and is damaged or missing.
+var errCorrupt = errors.New("data on disk is damaged or missing")
 
 // beginFrame appends an empty header, after which the payload is appended.
 func beginFrame(b []byte) []byte { return append(b, make([]byte, frameHeader)...) }

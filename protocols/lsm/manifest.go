@@ -89,7 +89,7 @@ func loadManifest(disk storage.Disk) (m manifest, err error) {
 		m.tables = append(m.tables, manifestTable{int(r.Uvarint()), r.Uvarint(), r.Uvarint()})
 	}
 	if r.End() != nil {
-		return m, fmt.Errorf("%s: %w", manifestName, ErrCorrupt)
+		return m, fmt.Errorf("%s: %w", manifestName, errCorrupt)
 	}
 	return m, nil
 }
@@ -97,7 +97,7 @@ func loadManifest(disk storage.Disk) (m manifest, err error) {
 // missing returns the error for a file that the manifest refers to and that can't be opened.
 func missing(name string, err error) error {
 	if errors.Is(err, storage.ErrNotExist) {
-		return fmt.Errorf("%s is missing: %w", name, ErrCorrupt)
+		return fmt.Errorf("%s is missing: %w", name, errCorrupt)
 	}
 	return err
 }

@@ -69,7 +69,7 @@ func (s *store) replay(number uint64) error {
 	}
 	records, err := s.rules.ReadLog(s.disk, name)
 	if errors.Is(err, wal.ErrCorrupt) {
-		return fmt.Errorf("%s: %w", name, ErrCorrupt)
+		return fmt.Errorf("%s: %w", name, errCorrupt)
 	}
 	if err != nil {
 		return err
@@ -78,13 +78,13 @@ func (s *store) replay(number uint64) error {
 		entries, err := decodeEntries(nil, record)
 		for _, e := range entries {
 			if e.number != s.written+1 {
-				return fmt.Errorf("%s: %w: write %d follows write %d", name, ErrCorrupt, e.number, s.written)
+				return fmt.Errorf("%s: %w: write %d follows write %d", name, errCorrupt, e.number, s.written)
 			}
 			s.written = e.number
 			s.memtable.add(e)
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w: %w", name, ErrCorrupt, err)
+			return fmt.Errorf("%s: %w: %w", name, errCorrupt, err)
 		}
 	}
 	return nil

@@ -77,7 +77,7 @@ func (s *Server) Start(env sim.Env) {
 	var err error
 	if s.store, err = open(env.Disk(), &s.options, env.Point); err != nil {
 		env.Log("can't open the store: %v", err)
-		env.Always("the store opens after a crash", !errors.Is(err, ErrCorrupt))
+		env.Always("the store opens after a crash", !errors.Is(err, errCorrupt))
 		env.Halt(err)
 	}
 	if !narrate.DiscardsLog(env) {

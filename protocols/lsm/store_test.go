@@ -285,8 +285,8 @@ func TestDamagedFilesAreDetected(t *testing.T) {
 			if err == nil {
 				_, err = s.scan("", 1000, s.visible())
 			}
-			if !errors.Is(err, ErrCorrupt) {
-				t.Fatalf("%s %s: got error %v, want %v", name, change, err, ErrCorrupt)
+			if !errors.Is(err, errCorrupt) {
+				t.Fatalf("%s %s: got error %v, want %v", name, change, err, errCorrupt)
 			}
 		}
 		for at := range data {

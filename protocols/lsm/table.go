@@ -138,7 +138,7 @@ func openTable(disk storage.Disk, number uint64, index int) (*table, error) {
 		offset += b.size
 	}
 	if r.End() != nil || len(t.index) == 0 || t.blocksEnd() != index {
-		return nil, fmt.Errorf("the index of %s: %w", tableName(number), ErrCorrupt)
+		return nil, fmt.Errorf("the index of %s: %w", tableName(number), errCorrupt)
 	}
 	return t, nil
 }
@@ -190,7 +190,7 @@ func (c *cursor) load() error {
 	var err error
 	c.decoded, err = decodeEntries(c.decoded[:0], readFrame(c.buffer))
 	if c.entries = c.decoded; err != nil || len(c.entries) == 0 {
-		return fmt.Errorf("block %d of %s: %w", c.next, tableName(c.table.number), ErrCorrupt)
+		return fmt.Errorf("block %d of %s: %w", c.next, tableName(c.table.number), errCorrupt)
 	}
 	return nil
 }

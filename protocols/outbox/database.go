@@ -123,8 +123,8 @@ func (d *Database) Commit(tx Transaction) {
 	d.compact()
 }
 
-// Seen reports whether a message has been processed.
-func (d *Database) Seen(id ID) bool {
+// hasSeen reports whether a message has been processed.
+func (d *Database) hasSeen(id ID) bool {
 	seen := d.inbox.has(id)
 	d.host.Sometimes("a message arrives again", seen)
 	d.noteArrival(id, seen)

@@ -42,7 +42,7 @@ func (e *Endpoint) Receive(from sim.NodeID, m sim.Message) bool {
 	case *Published:
 		e.relay.published(m.ID)
 	case *Deliver:
-		if !e.Seen(m.ID) {
+		if !e.hasSeen(m.ID) {
 			tx := e.effect(m.Message)
 			tx.Cause = &m.ID
 			e.Commit(tx)

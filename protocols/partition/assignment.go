@@ -16,9 +16,9 @@ import (
 type Assignment interface {
 	// Position returns where a key is among all keys. Shards are intervals of positions.
 	Position(key string) string
-	// Assign returns the shards as they should be if there are these servers. Now is what
+	// assign returns the shards as they should be if there are these servers. Now is what
 	// they are.
-	Assign(servers []sim.NodeID, now Shards) Shards
+	assign(servers []sim.NodeID, now Shards) Shards
 }
 
 // hash returns the position of a text for assignments that hash keys: the first 16 bits
@@ -39,8 +39,8 @@ type Ring struct {
 // Position implements [Assignment].
 func (Ring) Position(key string) string { return hash(key) }
 
-// Assign implements [Assignment].
-func (r Ring) Assign(servers []sim.NodeID, _ Shards) Shards {
+// assign implements [Assignment].
+func (r Ring) assign(servers []sim.NodeID, _ Shards) Shards {
 	points := make(Shards, 0, len(servers)*r.Virtual)
 	for _, id := range servers {
 		for i := range r.Virtual {
@@ -64,9 +64,9 @@ type Ranges struct{}
 // Position implements [Assignment].
 func (Ranges) Position(key string) string { return key }
 
-// Assign implements [Assignment]. It moves as few ranges as possible until each server
+// assign implements [Assignment]. It moves as few ranges as possible until each server
 // has the same number, or one more.
-func (Ranges) Assign(servers []sim.NodeID, now Shards) Shards {
+func (Ranges) assign(servers []sim.NodeID, now Shards) Shards {
 	shards, owned := slices.Clone(now), make(map[sim.NodeID]int)
 	for _, one := range shards {
 		owned[one.Owner]++
@@ -100,8 +100,8 @@ type Modulo struct {
 // Position implements [Assignment].
 func (Modulo) Position(key string) string { return hash(key) }
 
-// Assign implements [Assignment].
-func (m Modulo) Assign(servers []sim.NodeID, _ Shards) Shards {
+// assign implements [Assignment].
+func (m Modulo) assign(servers []sim.NodeID, _ Shards) Shards {
 	shards := make(Shards, m.Slots)
 	for slot := range shards {
 		shards[slot] = Shard{fmt.Sprintf("%04x", slot<<16/m.Slots), servers[slot%len(servers)]}

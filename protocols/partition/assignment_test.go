@@ -52,8 +52,8 @@ func TestWhatMovesWhenAServerIsAdded(t *testing.T) {
 				now = now.split(fmt.Sprintf("key %02d", i+1))
 			}
 		}
-		before := a.Assign(ids(10), now)
-		after := a.Assign(ids(11), before)
+		before := a.assign(ids(10), now)
+		after := a.assign(ids(11), before)
 		percent, onlyToNew := moved(a, before, after, 12)
 		if percent < test.least || percent > test.most || onlyToNew != test.onlyToNew {
 			t.Errorf("%s: %d%% of the keys move, only to the new server: %v", name, percent, onlyToNew)
@@ -69,7 +69,7 @@ func TestAssignmentsAreComplete(t *testing.T) {
 		a, shards := assignments[name], Shards{{}}
 		for range rapid.IntRange(1, 5).Draw(t, "changes") {
 			servers := rapid.SliceOfNDistinct(rapid.SampledFrom(ids(9)), 1, 9, rapid.ID[sim.NodeID]).Draw(t, "servers")
-			shards = a.Assign(servers, shards)
+			shards = a.assign(servers, shards)
 			if name == "ranges" {
 				shards = shards.split(rapid.StringMatching("[a-z]").Draw(t, "split"))
 			}
@@ -81,8 +81,8 @@ func TestAssignmentsAreComplete(t *testing.T) {
 					t.Fatalf("%v has a shard of %v, want only %v", shards, one.Owner, servers)
 				}
 			}
-			shards = a.Assign(servers, shards)
-			if again := a.Assign(servers, shards); !slices.Equal(again, shards) {
+			shards = a.assign(servers, shards)
+			if again := a.assign(servers, shards); !slices.Equal(again, shards) {
 				t.Fatalf("%v becomes %v for the same servers", shards, again)
 			}
 		}

@@ -77,7 +77,7 @@ func (c *Coordinator) Receive(from sim.NodeID, m sim.Message) {
 
 // plan decides where the shards should be, and begins to move them.
 func (c *Coordinator) plan() {
-	c.wanted = c.options.Assignment.Assign(c.resize.Servers, c.known.Shards)
+	c.wanted = c.options.Assignment.assign(c.resize.Servers, c.known.Shards)
 	if c.move.Number == 0 {
 		c.next()
 	}

@@ -22,8 +22,8 @@ func NewInvariants(report func(property, message string)) *Invariants {
 	return &Invariants{report: report}
 }
 
-// Owns is called with the shards of a server. Those of others have no owner.
-func (i *Invariants) Owns(node sim.NodeID, shards Shards) {
+// onOwns is called with the shards of a server. Those of others have no owner.
+func (i *Invariants) onOwns(node sim.NodeID, shards Shards) {
 	known := false
 	for at, other := range i.owners {
 		if other.node == node {

@@ -42,7 +42,7 @@ func (o Options) withDefaults() Options {
 
 // first returns the map of a new store.
 func (o Options) first() *Map {
-	return &Map{Version: 1, Shards: o.Assignment.Assign(o.Servers[:o.First], Shards{{}})}
+	return &Map{Version: 1, Shards: o.Assignment.assign(o.Servers[:o.First], Shards{{}})}
 }
 
 // waits returns the waits between the tries of a request.
@@ -112,7 +112,7 @@ func (s *Server) learn(m *Map) {
 // serve answers the request of a client.
 func (s *Server) serve(from sim.NodeID, m *Request) {
 	position, read := s.options.Assignment.Position(m.Input.Key), m.Input.F == history.Read
-	owned, handed := s.owned.Owner(position) != 0, s.handed != nil && s.handed.Has(position)
+	owned, handed := s.owned.Owner(position) != 0, s.handed != nil && s.handed.has(position)
 	switch {
 	case s.rules.Answers(owned, handed, read):
 		s.noteAnswer(m, owned)
@@ -184,7 +184,7 @@ func (s *Server) sync() { s.store.sync(s.options.Compact) }
 // ownershipChanged records which shards the server owns.
 func (s *Server) ownershipChanged() {
 	if s.options.Invariants != nil {
-		s.options.Invariants.Owns(s.env.ID(), s.owned)
+		s.options.Invariants.onOwns(s.env.ID(), s.owned)
 	}
 	if s.owner == (s.shards() > 0) {
 		return

@@ -28,8 +28,8 @@ type Shard struct {
 // all positions from Begin.
 type Span struct{ Begin, End string }
 
-// Has reports whether a position is in the span.
-func (s Span) Has(position string) bool { return position >= s.Begin && before(position, s.End) }
+// has reports whether a position is in the span.
+func (s Span) has(position string) bool { return position >= s.Begin && before(position, s.End) }
 
 // before reports whether a position is before the end of a span.
 func before(position, end string) bool { return end == "" || position < end }

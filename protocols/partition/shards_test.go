@@ -44,7 +44,7 @@ func TestShardsAgreeWithTable(t *testing.T) {
 				t.Fatalf("%v was changed", shards)
 			}
 			for i := range letters {
-				if span.Has(letters[i : i+1]) {
+				if span.has(letters[i : i+1]) {
 					table[i] = to
 				}
 			}
@@ -76,11 +76,11 @@ func TestFindReturnsFirstDifference(t *testing.T) {
 			if differ && first < 0 {
 				first = i
 			}
-			if found && span.Has(letters[i:i+1]) && !differ {
+			if found && span.has(letters[i:i+1]) && !differ {
 				t.Fatalf("%v and %v are the same at %c, which is in %v", one, other, letters[i], span)
 			}
 		}
-		if found != (first >= 0) || found && !span.Has(letters[first:first+1]) {
+		if found != (first >= 0) || found && !span.has(letters[first:first+1]) {
 			t.Fatalf("%v and %v: found %v in %v, want %d", one, other, found, span, first)
 		}
 	})

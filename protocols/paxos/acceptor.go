@@ -16,7 +16,7 @@ func (n *Node) prepare(from sim.NodeID, m *Prepare) {
 		accepted := d.accepted
 		if m.Ballot != d.promised {
 			d.promised = m.Ballot
-			if accepted.Exists() {
+			if accepted.exists() {
 				d.accepted.Ballot = n.rules.AcceptedBallot(accepted.Ballot, m.Ballot)
 			}
 			n.save(d)

@@ -108,7 +108,7 @@ func (v *Invariants) Accepted(node sim.NodeID, decree string, ballot Ballot, val
 	if !seen.accepted.Add(node) || seen.accepted.Len() != tally.Majority(v.servers) {
 		return
 	}
-	if o.chosen == nil || ballot.Compare(o.chosen.ballot) < 0 {
+	if o.chosen == nil || ballot.compare(o.chosen.ballot) < 0 {
 		o.chosen = seen
 	}
 	for _, other := range o.ballots {
@@ -118,7 +118,7 @@ func (v *Invariants) Accepted(node sim.NodeID, decree string, ballot Ballot, val
 
 // compare checks P2b for a chosen proposal and another one.
 func (v *Invariants) compare(decree string, chosen, other *ballotSeen) {
-	if other.ballot.Compare(chosen.ballot) > 0 && other.value != chosen.value {
+	if other.ballot.compare(chosen.ballot) > 0 && other.value != chosen.value {
 		v.report(decree, "P2b", fmt.Sprintf("P2b (§2.2): decree %s: %q is chosen in ballot %v, but %q is proposed in the higher ballot %v", decree, chosen.value, chosen.ballot, other.value, other.ballot))
 	}
 }

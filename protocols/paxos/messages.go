@@ -15,9 +15,9 @@ type Ballot struct {
 	Proposer sim.NodeID
 }
 
-// Compare compares ballots by round, and then by proposer. It returns what
+// compare compares ballots by round, and then by proposer. It returns what
 // [cmp.Compare] does.
-func (b Ballot) Compare(other Ballot) int {
+func (b Ballot) compare(other Ballot) int {
 	return cmp.Or(cmp.Compare(b.Round, other.Round), cmp.Compare(b.Proposer, other.Proposer))
 }
 
@@ -31,8 +31,8 @@ type Proposal struct {
 	Value  string
 }
 
-// Exists reports whether p is a proposal.
-func (p Proposal) Exists() bool { return p.Ballot != Ballot{} }
+// exists reports whether p is a proposal.
+func (p Proposal) exists() bool { return p.Ballot != Ballot{} }
 
 // Messages between servers (§2.2, §2.3). Each is about one decree. Messages are
 // sent by pointer and must not be changed afterwards.
@@ -96,7 +96,7 @@ type (
 
 // String returns a text that follows the acceptor's name.
 func (p Proposal) String() string {
-	if !p.Exists() {
+	if !p.exists() {
 		return "accepted nothing"
 	}
 	return fmt.Sprintf("accepted %q in %v", p.Value, p.Ballot)

@@ -34,8 +34,8 @@ func TestBallotsAreOrderedByRoundAndProposer(t *testing.T) {
 	order := []Ballot{{}, {1, 1}, {1, 2}, {2, 1}, {2, 9}, {10, 1}}
 	for i, a := range order {
 		for j, b := range order {
-			expect(t, fmt.Sprintf("%v < %v", a, b), a.Compare(b) < 0, i < j)
-			expect(t, fmt.Sprintf("%v == %v", a, b), a.Compare(b) == 0, i == j)
+			expect(t, fmt.Sprintf("%v < %v", a, b), a.compare(b) < 0, i < j)
+			expect(t, fmt.Sprintf("%v == %v", a, b), a.compare(b) == 0, i == j)
 		}
 	}
 }

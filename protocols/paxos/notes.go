@@ -27,7 +27,7 @@ func (n *Node) noteAcceptance(d *decree, promised Ballot) {
 		return
 	}
 	promise := ""
-	order := d.accepted.Ballot.Compare(promised)
+	order := d.accepted.Ballot.compare(promised)
 	switch {
 	case order < 0:
 		promise = fmt.Sprintf(", after it has promised ballot %v", promised)

@@ -50,7 +50,7 @@ func (n *Node) recover() {
 			n.env.Log("%s: recovers: last round %d, promised %v, %v", d.name, d.round, d.promised, d.accepted)
 		}
 		d.round = n.rules.RoundAfterRestart(d.round)
-		if d.accepted.Exists() {
+		if d.accepted.exists() {
 			n.scheduleCatchUp(d)
 		}
 	}

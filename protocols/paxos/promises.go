@@ -13,18 +13,18 @@ func DeclarePromises(w *sim.World) {
 		return kept.durableOf(m.Decree).round >= m.Ballot.Round
 	})
 	invariant.Durable(servers, "a promise is kept", func(m *Promise, _, kept *Node) bool {
-		return kept.durableOf(m.Decree).promised.Compare(m.Ballot) >= 0
+		return kept.durableOf(m.Decree).promised.compare(m.Ballot) >= 0
 	})
 	invariant.Durable(servers, "an accepted proposal is kept", func(m *Accepted, _, kept *Node) bool {
 		d := kept.durableOf(m.Decree)
-		return d.accepted.Ballot.Compare(m.Ballot) >= 0 && d.promised.Compare(m.Ballot) >= 0
+		return d.accepted.Ballot.compare(m.Ballot) >= 0 && d.promised.compare(m.Ballot) >= 0
 	})
 	invariant.Majority(servers, "a majority has promised the ballot of a proposal", func(m *Accept, _, kept *Node) bool {
-		return kept.durableOf(m.Decree).promised.Compare(m.Ballot) >= 0
+		return kept.durableOf(m.Decree).promised.compare(m.Ballot) >= 0
 	})
 	invariant.Majority(servers, "a majority has accepted what is chosen", func(m *Chosen, _, kept *Node) bool {
 		accepted := kept.durableOf(m.Decree).accepted
-		return accepted.Exists() && accepted.Value == m.Value
+		return accepted.exists() && accepted.Value == m.Value
 	})
 	invariant.Unique(servers, "a ballot has one value", func(m *Accept, _ *Node, say func(Prepare, string)) {
 		say(Prepare{m.Decree, m.Ballot}, m.Value)

@@ -59,7 +59,7 @@ func (n *Node) answered(d *decree, p phase, b Ballot, from sim.NodeID) bool {
 // the value and asks the acceptors to accept it (phase 2a).
 func (n *Node) promise(from sim.NodeID, m *Promise) {
 	d := n.decree(m.Decree)
-	if m.Accepted.Exists() && d.phase == preparing && d.ballot == m.Ballot && !d.answers.Has(from) {
+	if m.Accepted.exists() && d.phase == preparing && d.ballot == m.Ballot && !d.answers.Has(from) {
 		d.reported = append(d.reported, m.Accepted)
 	}
 	if !n.answered(d, preparing, m.Ballot, from) {

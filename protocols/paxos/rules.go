@@ -62,8 +62,8 @@ type Rules struct {
 func Correct() *Rules {
 	return &Rules{
 		Majority:           tally.Majority,
-		MayPromise:         func(ballot, promised Ballot) bool { return ballot.Compare(promised) >= 0 },
-		MayAccept:          func(ballot, promised Ballot) bool { return ballot.Compare(promised) >= 0 },
+		MayPromise:         func(ballot, promised Ballot) bool { return ballot.compare(promised) >= 0 },
+		MayAccept:          func(ballot, promised Ballot) bool { return ballot.compare(promised) >= 0 },
 		PromiseAfterAccept: func(ballot, _ Ballot) Ballot { return ballot },
 		AcceptedBallot:     func(accepted, _ Ballot) Ballot { return accepted },
 		SyncBeforePromise:  true,
@@ -77,11 +77,11 @@ func Correct() *Rules {
 func valueOfHighest(own *string, reported []Proposal) string {
 	var highest Proposal
 	for _, p := range reported {
-		if p.Ballot.Compare(highest.Ballot) > 0 {
+		if p.Ballot.compare(highest.Ballot) > 0 {
 			highest = p
 		}
 	}
-	if highest.Exists() {
+	if highest.exists() {
 		return highest.Value
 	}
 	return *own

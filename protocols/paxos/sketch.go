@@ -14,7 +14,7 @@ func (n *Node) sketch(s *sketch.Sketch) {
 	if d.promised != (Ballot{}) {
 		promised = "ballot " + d.promised.String()
 	}
-	if d.accepted.Exists() {
+	if d.accepted.exists() {
 		accepted = describeProposal(d.accepted)
 	}
 	if d.chosen {

@@ -10,7 +10,7 @@ func (n *Node) State() sim.State {
 		return sim.State{}
 	}
 	own := 1 + uint64(d.phase)
-	for _, is := range [...]bool{d.chosen, d.accepted.Exists(), d.promised != d.accepted.Ballot, d.own != nil, len(d.clients) > 0} {
+	for _, is := range [...]bool{d.chosen, d.accepted.exists(), d.promised != d.accepted.Ballot, d.own != nil, len(d.clients) > 0} {
 		own <<= 1
 		if is {
 			own |= 1

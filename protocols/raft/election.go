@@ -135,7 +135,7 @@ func (n *Node) becomeLeader() {
 	n.env.Role("leader of term %d", n.currentTerm)
 	n.env.Point(leaderBegins)
 	if n.invariants != nil {
-		n.invariants.BecameLeader(n.id, n.currentTerm, n.log.Digest)
+		n.invariants.onBecameLeader(n.id, n.currentTerm, n.log.Digest)
 	}
 	n.waiting = make(map[uint64]sim.NodeID)
 	n.reads, n.lease = nil, lease{}
@@ -146,7 +146,7 @@ func (n *Node) becomeLeader() {
 	n.quorumCheck = n.env.Elapsed() + n.options.ElectionTimeout
 	n.electionTimer.Stop()
 	n.nextRound()
-	n.noopIndex = n.propose(Entry{Kind: Noop})
+	n.noopIndex = n.propose(Entry{Kind: noopEntry})
 	n.heartbeatTimer.Reset(n.options.Heartbeat)
 	n.flush()
 }

@@ -33,9 +33,9 @@ func NewInvariants(report func(property, message string)) *Invariants {
 	return &Invariants{report: report, leaders: make(map[uint64]sim.NodeID)}
 }
 
-// BecameLeader is called when node became leader of term. The function digest returns the
+// onBecameLeader is called when node became leader of term. The function digest returns the
 // digest of its log up to an index, and whether that is known. It checks election safety and leader completeness.
-func (v *Invariants) BecameLeader(node sim.NodeID, term uint64, digest func(index uint64) (uint64, bool)) {
+func (v *Invariants) onBecameLeader(node sim.NodeID, term uint64, digest func(index uint64) (uint64, bool)) {
 	if other, ok := v.leaders[term]; ok && other != node {
 		v.report("election safety", fmt.Sprintf("election safety (§5.2): nodes %v and %v both lead term %d", other, node, term))
 	}
@@ -56,9 +56,9 @@ func (v *Invariants) BecameLeader(node sim.NodeID, term uint64, digest func(inde
 	}
 }
 
-// Appended is called when node appended an entry to its log.
+// onAppended is called when node appended an entry to its log.
 // It checks log matching.
-func (v *Invariants) Appended(node sim.NodeID, _ bool, e *Entry) {
+func (v *Invariants) onAppended(node sim.NodeID, _ bool, e *Entry) {
 	seen, _ := v.appended.get(e.Index)
 	for _, other := range seen {
 		if other.term != e.Term {
@@ -72,17 +72,17 @@ func (v *Invariants) Appended(node sim.NodeID, _ bool, e *Entry) {
 	v.appended.set(e.Index, append(seen, termDigest{e.Term, e.Digest()}))
 }
 
-// Truncated is called when node deleted the entry at index and all that follow it.
+// onTruncated is called when node deleted the entry at index and all that follow it.
 // It checks that leaders only append.
-func (v *Invariants) Truncated(node sim.NodeID, leads bool, index uint64) {
+func (v *Invariants) onTruncated(node sim.NodeID, leads bool, index uint64) {
 	if leads {
 		v.report("leader append-only", fmt.Sprintf("leader append-only (§5.3): node %v deletes entry %d of its log while it is leader", node, index))
 	}
 }
 
-// Committed is called when node, the leader of term, committed all entries up to index.
+// onCommitted is called when node, the leader of term, committed all entries up to index.
 // It checks that an index is committed with the same log in all terms.
-func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
+func (v *Invariants) onCommitted(node sim.NodeID, term, index, digest uint64) {
 	if c, ok := v.committed.get(index); ok {
 		if c.digest != digest {
 			v.report("state machine safety", fmt.Sprintf("state machine safety (§5.4.3): node %v commits entry %d in term %d, but a different log up to it was committed in term %d", node, index, term, c.term))
@@ -93,9 +93,9 @@ func (v *Invariants) Committed(node sim.NodeID, term, index, digest uint64) {
 	v.highest = max(v.highest, index)
 }
 
-// Applied is called when node applied all entries up to index, or installed a snapshot of
+// onApplied is called when node applied all entries up to index, or installed a snapshot of
 // them. It checks state machine safety.
-func (v *Invariants) Applied(node sim.NodeID, index, digest uint64) {
+func (v *Invariants) onApplied(node sim.NodeID, index, digest uint64) {
 	if other, ok := v.applied.get(index); ok && other != digest {
 		v.report("state machine safety", fmt.Sprintf("state machine safety (§5.4.3): node %v has applied different entries up to %d than another node", node, index))
 	}

@@ -42,17 +42,17 @@ func digestOf(terms ...uint64) uint64 {
 func TestInvariantsReportEachPropertyOfFigure3(t *testing.T) {
 	lead := func(o *observed, node sim.NodeID, term uint64, log ...uint64) {
 		_, digest := logOf(log...)
-		o.BecameLeader(node, term, digest)
+		o.onBecameLeader(node, term, digest)
 	}
 	commit := func(o *observed, node sim.NodeID, term uint64, log ...uint64) {
-		o.Committed(node, term, uint64(len(log)), digestOf(log...))
+		o.onCommitted(node, term, uint64(len(log)), digestOf(log...))
 	}
 	apply := func(o *observed, node sim.NodeID, log ...uint64) {
-		o.Applied(node, uint64(len(log)), digestOf(log...))
+		o.onApplied(node, uint64(len(log)), digestOf(log...))
 	}
 	put := func(o *observed, node sim.NodeID, log ...uint64) {
 		l, _ := logOf(log...)
-		o.Appended(node, false, l.At(l.LastIndex()))
+		o.onAppended(node, false, l.At(l.LastIndex()))
 	}
 	for _, test := range []struct {
 		name string
@@ -62,8 +62,8 @@ func TestInvariantsReportEachPropertyOfFigure3(t *testing.T) {
 		{"one leader a term", func(o *observed) { lead(o, 1, 1); lead(o, 2, 2); lead(o, 1, 3) }, ""},
 		{"two leaders of a term", func(o *observed) { lead(o, 1, 1); lead(o, 2, 1) }, "election safety"},
 
-		{"a follower truncates", func(o *observed) { o.Truncated(1, false, 3) }, ""},
-		{"a leader truncates", func(o *observed) { o.Truncated(1, true, 3) }, "leader append-only"},
+		{"a follower truncates", func(o *observed) { o.onTruncated(1, false, 3) }, ""},
+		{"a leader truncates", func(o *observed) { o.onTruncated(1, true, 3) }, "leader append-only"},
 
 		{"the same log", func(o *observed) { put(o, 1, 1, 2); put(o, 2, 1, 2); put(o, 1, 1, 2) }, ""},
 		{"logs that part", func(o *observed) { put(o, 1, 1, 2); put(o, 2, 1, 3) }, ""},
@@ -104,24 +104,24 @@ func TestInvariantsReportEachPropertyOfFigure3(t *testing.T) {
 func TestInvariantsReportNothingOutsideTheWindow(t *testing.T) {
 	o := newObserved()
 	l, digest := logOf(slices.Repeat([]uint64{1}, 3*window)...)
-	o.BecameLeader(1, 1, digest)
+	o.onBecameLeader(1, 1, digest)
 	for index := uint64(1); index <= 3*window; index++ {
 		e := l.At(index)
-		o.Appended(1, true, e)
-		o.Committed(1, 1, index, e.Digest())
-		o.Applied(1, index, e.Digest())
+		o.onAppended(1, true, e)
+		o.onCommitted(1, 1, index, e.Digest())
+		o.onApplied(1, index, e.Digest())
 	}
 	for _, index := range []uint64{1, window, 2 * window, 3 * window} { // another server comes after
-		o.Appended(2, false, l.At(index))
-		o.Applied(2, index, l.At(index).Digest())
+		o.onAppended(2, false, l.At(index))
+		o.onApplied(2, index, l.At(index).Digest())
 	}
-	o.BecameLeader(2, 2, digest)
+	o.onBecameLeader(2, 2, digest)
 	expect(t, "reports", o.reports, nil)
 	if held := len(o.committed.slots) + len(o.applied.slots) + len(o.appended.slots); held > 3*window {
 		t.Errorf("%d slots held", held)
 	}
-	o.Applied(2, 2*window+1, 7)
-	o.Applied(2, 3*window, 7)
+	o.onApplied(2, 2*window+1, 7)
+	o.onApplied(2, 3*window, 7)
 	expect(t, "reports of what is still remembered", len(o.reports), 2)
 }
 
@@ -129,7 +129,7 @@ func TestInvariantsLimitTheirMemory(t *testing.T) {
 	o := newObserved()
 	_, digest := logOf()
 	for term := uint64(1); term < 3*window; term++ {
-		o.BecameLeader(1, term, digest)
+		o.onBecameLeader(1, term, digest)
 	}
 	if len(o.leaders) > window+1 {
 		t.Errorf("%d leaders remembered", len(o.leaders))

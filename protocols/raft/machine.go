@@ -42,12 +42,12 @@ type machine struct {
 func (m *machine) apply(e *Entry) Reply {
 	m.digest = e.Digest()
 	switch e.Kind {
-	case Open:
+	case openEntry:
 		m.open(e.Index)
 		return Reply{Status: OK, Session: e.Index}
-	case Command:
+	case commandEntry:
 		return m.command(e)
-	case Query:
+	case queryEntry:
 		return Reply{Status: OK, Result: m.state.Query(e.Command)}
 	default:
 		return Reply{}

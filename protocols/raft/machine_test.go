@@ -40,7 +40,7 @@ func TestMachineIsRestoredFromSnapshot(t *testing.T) {
 		var entries []Entry
 		for i := range rapid.IntRange(0, 30).Draw(t, "entries") {
 			entries = append(entries, Entry{
-				Index: uint64(i + 1), Kind: rapid.SampledFrom([]uint8{Open, Command, Command}).Draw(t, "kind"),
+				Index: uint64(i + 1), Kind: rapid.SampledFrom([]uint8{openEntry, commandEntry, commandEntry}).Draw(t, "kind"),
 				Session: rapid.Uint64Range(0, 10).Draw(t, "session"), Sequence: rapid.Uint64Range(1, 5).Draw(t, "sequence"),
 				Command: []byte(rapid.StringMatching("[a-z]+").Draw(t, "command")),
 			})
@@ -81,10 +81,10 @@ func TestDecodeRejectsTruncatedSnapshot(t *testing.T) {
 // A server keeps a limited number of sessions. The least recently used one expires.
 func TestLeastRecentlyUsedSessionExpires(t *testing.T) {
 	m := machine{state: &words{}, sessions: make(map[uint64]*session), limit: 2}
-	m.apply(&Entry{Index: 1, Kind: Open})
-	m.apply(&Entry{Index: 2, Kind: Open})
-	m.apply(&Entry{Index: 3, Kind: Command, Session: 1, Sequence: 1})
-	m.apply(&Entry{Index: 4, Kind: Open})
+	m.apply(&Entry{Index: 1, Kind: openEntry})
+	m.apply(&Entry{Index: 2, Kind: openEntry})
+	m.apply(&Entry{Index: 3, Kind: commandEntry, Session: 1, Sequence: 1})
+	m.apply(&Entry{Index: 4, Kind: openEntry})
 	expect(t, "sessions", slices.Sorted(maps.Keys(m.sessions)), []uint64{1, 4})
 }
 

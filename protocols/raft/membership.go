@@ -185,7 +185,7 @@ func (n *Node) changeMembership(from sim.NodeID, m *ChangeMembership) {
 		n.env.Send(from, &Reply{Status: Busy})
 	default:
 		n.changeFrom = from
-		n.propose(Entry{Kind: Config, Command: next.encode()})
+		n.propose(Entry{Kind: configEntry, Command: next.encode()})
 		n.flush()
 	}
 }
@@ -199,7 +199,7 @@ func (n *Node) leaveJoint() {
 		return
 	}
 	if c.isJoint() {
-		n.propose(Entry{Kind: Config, Command: Configuration{Voters: c.Voters, Learners: c.Learners}.encode()})
+		n.propose(Entry{Kind: configEntry, Command: Configuration{Voters: c.Voters, Learners: c.Learners}.encode()})
 		n.flushLater()
 		return
 	}

@@ -238,7 +238,7 @@ func TestMembershipChangeSurvivesCrashAtAnyTime(t *testing.T) {
 func TestTruncatedConfigurationIsReverted(t *testing.T) {
 	configs := []Configuration{{Voters: []sim.NodeID{1, 2}}, {Voters: []sim.NodeID{1, 3}}, {Voters: []sim.NodeID{2, 3}}}
 	entry := func(index uint64, c Configuration) Entry {
-		return Entry{Index: index, Term: 1, Kind: Config, Command: c.encode()}
+		return Entry{Index: index, Term: 1, Kind: configEntry, Command: c.encode()}
 	}
 	r := newRig(t, 3, func(o *Options) { o.SnapshotEvery = 2 })
 	r.say(2, &AppendEntries{Term: 1, LeaderCommit: 2, Entries: []Entry{
@@ -265,7 +265,7 @@ func TestInstalledSnapshotSetsConfiguration(t *testing.T) {
 	r := newRig(t, 3, nil)
 	var log []Entry
 	for i, c := range configs {
-		log = append(log, Entry{Index: uint64(i + 1), Term: 1, Kind: Config, Command: c.encode()})
+		log = append(log, Entry{Index: uint64(i + 1), Term: 1, Kind: configEntry, Command: c.encode()})
 	}
 	r.say(2, &AppendEntries{Term: 1, Entries: log})
 	m := machine{state: &words{}}

@@ -164,11 +164,11 @@ func (n *Node) recover() (err error) {
 	}
 	for index := n.log.Base().Index + 1; index <= n.log.LastIndex(); index++ {
 		e := n.log.At(index)
-		if e.Kind == Config {
+		if e.Kind == configEntry {
 			n.useConfig(e)
 		}
 		if n.invariants != nil {
-			n.invariants.Appended(n.id, n.role == leader, e)
+			n.invariants.onAppended(n.id, n.role == leader, e)
 		}
 	}
 	n.syncedIndex = n.log.LastIndex()
@@ -195,9 +195,9 @@ func (n *Node) Receive(from sim.NodeID, m sim.Message) {
 	case *AppendEntriesReply:
 		n.appendEntriesReply(from, m)
 	case *Propose:
-		n.clientEntry(from, Entry{Kind: Command, Session: m.Session, Sequence: m.Sequence, Command: m.Command})
+		n.clientEntry(from, Entry{Kind: commandEntry, Session: m.Session, Sequence: m.Sequence, Command: m.Command})
 	case *OpenSession:
-		n.clientEntry(from, Entry{Kind: Open})
+		n.clientEntry(from, Entry{Kind: openEntry})
 	case *Read:
 		n.read(from, m)
 	case *RequestVote:
@@ -285,7 +285,7 @@ func (n *Node) apply() {
 		e := n.log.At(n.lastApplied)
 		reply := n.machine.apply(e)
 		if n.invariants != nil {
-			n.invariants.Applied(n.id, e.Index, e.Digest())
+			n.invariants.onApplied(n.id, e.Index, e.Digest())
 		}
 		if from, ok := n.waiting[e.Index]; ok {
 			delete(n.waiting, e.Index)

@@ -126,7 +126,7 @@ func TestDissertation6_4_ReadsThroughTheLog(t *testing.T) {
 	r.say(2, &AppendEntriesReply{Term: term, Success: true, MatchIndex: 1})
 	r.heard(3)
 	r.say(3, &Read{})
-	expect(t, "last entry", r.node().log.At(2).Kind, Query)
+	expect(t, "last entry", r.node().log.At(2).Kind, queryEntry)
 	r.RunFor(time.Millisecond)
 	r.say(2, &AppendEntriesReply{Term: term, Success: true, MatchIndex: 2})
 	heard := r.heard(3)

@@ -12,7 +12,7 @@ import (
 func TestSection6_ConfigurationIsUsedWhenAppended(t *testing.T) {
 	r := newRig(t, 3, func(o *Options) { o.Voters = []sim.NodeID{1, 2} })
 	joint := Configuration{Voters: []sim.NodeID{2, 3}, Outgoing: []sim.NodeID{1, 2}}
-	r.say(2, &AppendEntries{Term: 1, Entries: []Entry{{Index: 1, Term: 1, Kind: Config, Command: joint.encode()}}})
+	r.say(2, &AppendEntries{Term: 1, Entries: []Entry{{Index: 1, Term: 1, Kind: configEntry, Command: joint.encode()}}})
 	expect(t, "configuration", r.node().config(), joint)
 	r.restart()
 	expect(t, "configuration after a restart", r.node().config(), joint)

@@ -36,7 +36,7 @@ func TestSection5_3_LeaderCommitsEntriesOfMajority(t *testing.T) {
 func TestSection5_3_LeaderCountsItselfAfterSync(t *testing.T) {
 	r := newRig(t, 3, nil)
 	r.lead()
-	r.node().propose(Entry{Kind: Noop})
+	r.node().propose(Entry{Kind: noopEntry})
 	expect(t, "its own", r.node().matchIndexOf(1), 1)
 	r.node().flush()
 	expect(t, "its own after a flush", r.node().matchIndexOf(1), 2)

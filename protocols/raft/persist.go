@@ -12,11 +12,11 @@ type Entry = replog.Entry
 
 // Kinds of entries.
 const (
-	Noop    uint8 = iota // a new leader's first entry (§8)
-	Command              // a client's command
-	Open                 // opens a client session
-	Config               // changes the configuration (§6); the Command is its encoding
-	Query                // a read that goes through the log
+	noopEntry    uint8 = iota // a new leader's first entry (§8)
+	commandEntry              // a client's command
+	openEntry                 // opens a client session
+	configEntry               // changes the configuration (§6); the Command is its encoding
+	queryEntry                // a read that goes through the log
 )
 
 // The persistent state of figure 2 is in package replog's store: log[] as its

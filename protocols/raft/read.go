@@ -43,7 +43,7 @@ func (n *Node) read(from sim.NodeID, m *Read) {
 		n.note("answers the read from its own state")
 		n.answer(from, m.Query)
 	case n.options.Reads == ReadLog:
-		n.clientEntry(from, Entry{Kind: Query, Command: m.Query})
+		n.clientEntry(from, Entry{Kind: queryEntry, Command: m.Query})
 	case n.options.Reads == ReadLease && n.leaseHolds():
 		n.note("finds its lease valid, and answers the read from its own state")
 		n.answer(from, m.Query)

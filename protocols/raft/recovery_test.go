@@ -28,7 +28,7 @@ type step struct {
 func steps() []step {
 	says := func(messages ...sim.Message) []sim.Message { return messages }
 	command := func(index, term uint64, word string) Entry {
-		return Entry{Index: index, Term: term, Kind: Command, Session: 1, Sequence: index, Command: []byte(word)}
+		return Entry{Index: index, Term: term, Kind: commandEntry, Session: 1, Sequence: index, Command: []byte(word)}
 	}
 	// snapshot returns the data of a leader's snapshot.
 	snapshot := func(all ...string) []byte {
@@ -41,7 +41,7 @@ func steps() []step {
 	return []step{
 		{2, says(&RequestVote{Term: 1, Transfer: true}), 1, 2, ""},
 		{2, says(&AppendEntries{Term: 1, Entries: []Entry{
-			{Index: 1, Term: 1, Kind: Open}, command(2, 1, "a"), command(3, 1, "b"),
+			{Index: 1, Term: 1, Kind: openEntry}, command(2, 1, "a"), command(3, 1, "b"),
 		}}), 1, 2, "a b"},
 		{2, says(&AppendEntries{Term: 1, PrevLogIndex: 3, PrevLogTerm: 1, LeaderCommit: 3, Entries: []Entry{command(4, 1, "c")}}), 1, 2, "a b c"},
 		{3, says(&RequestVote{Term: 2, LastLogIndex: 4, LastLogTerm: 1, Transfer: true}), 2, 3, "a b c"},
@@ -127,7 +127,7 @@ func (p *recoveryTest) check(next step) {
 		}
 	}
 	for _, e := range n.log.Entries() {
-		if e.Kind == Command {
+		if e.Kind == commandEntry {
 			has = append(has, string(e.Command))
 		}
 	}

@@ -74,9 +74,9 @@ func (n *Node) propose(e Entry) (index uint64) {
 func (n *Node) append(e Entry) {
 	stored := n.log.Append(e)
 	if n.invariants != nil {
-		n.invariants.Appended(n.id, n.role == leader, stored)
+		n.invariants.onAppended(n.id, n.role == leader, stored)
 	}
-	if e.Kind == Config {
+	if e.Kind == configEntry {
 		n.useConfig(stored)
 	}
 }
@@ -286,7 +286,7 @@ func (n *Node) appendMissing(m *AppendEntries) {
 // replaced by the next entry.
 func (n *Node) truncate(index uint64) {
 	if n.invariants != nil {
-		n.invariants.Truncated(n.id, n.role == leader, index)
+		n.invariants.onTruncated(n.id, n.role == leader, index)
 	}
 	n.env.Sometimes("a conflicting suffix was removed", true)
 	n.log.Truncate(index - 1)
@@ -393,7 +393,7 @@ func (n *Node) advanceCommit() {
 	n.commitIndex = index
 	if n.invariants != nil {
 		digest, _ := n.log.Digest(index)
-		n.invariants.Committed(n.id, n.currentTerm, index, digest)
+		n.invariants.onCommitted(n.id, n.currentTerm, index, digest)
 	}
 	n.env.Point(entriesCommitted)
 	n.apply()

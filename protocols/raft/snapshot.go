@@ -101,7 +101,7 @@ func (n *Node) install(s *replog.Snapshot) {
 	n.env.Sometimes("a snapshot was installed", true)
 	n.env.Log("installs a snapshot up to entry %v", s.Position)
 	if n.invariants != nil {
-		n.invariants.Applied(n.id, s.Index, digest)
+		n.invariants.onApplied(n.id, s.Index, digest)
 	}
 }
 

@@ -22,15 +22,15 @@ func (l *Log) SnapshotAt(index uint64, data []byte) *Snapshot {
 	return &Snapshot{Position{term, index}, digest, data}
 }
 
-// Encode returns the encoding that [DecodeSnapshot] decodes.
+// Encode returns the encoding that [decodeSnapshot] decodes.
 func (s *Snapshot) Encode() []byte { return s.encode(nil) }
 
 func (s *Snapshot) encode(b []byte) []byte {
 	return encoding.AppendBytes(encoding.AppendUvarint(b, s.Index, s.Term, s.Digest), s.Data)
 }
 
-// DecodeSnapshot decodes a snapshot.
-func DecodeSnapshot(b []byte) (*Snapshot, error) {
+// decodeSnapshot decodes a snapshot.
+func decodeSnapshot(b []byte) (*Snapshot, error) {
 	r := encoding.Reader{Data: b}
 	s := &Snapshot{}
 	s.Index, s.Term, s.Digest, s.Data = r.Uvarint(), r.Uvarint(), r.Uvarint(), r.Bytes()
@@ -43,5 +43,5 @@ func loadSnapshot(disk storage.Disk) (*Snapshot, error) {
 	if payload == nil || err != nil {
 		return nil, err
 	}
-	return DecodeSnapshot(payload)
+	return decodeSnapshot(payload)
 }

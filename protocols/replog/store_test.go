@@ -276,7 +276,7 @@ func TestEntriesAndSnapshotsAreDecodedAsEncoded(t *testing.T) {
 			t.Fatalf("entry, %v (-want +got):\n%s", r.End(), diff)
 		}
 		s := &Snapshot{Position{rapid.Uint64().Draw(t, "term"), rapid.Uint64().Draw(t, "index")}, rapid.Uint64().Draw(t, "digest"), rapid.SliceOf(rapid.Byte()).Draw(t, "data")}
-		read, err := DecodeSnapshot(s.Encode())
+		read, err := decodeSnapshot(s.Encode())
 		if diff := cmp.Diff(s, read, cmpopts.EquateEmpty()); diff != "" || err != nil {
 			t.Fatalf("snapshot, %v (-want +got):\n%s", err, diff)
 		}
@@ -309,11 +309,11 @@ func FuzzRecord(f *testing.F) {
 func FuzzDecodeSnapshot(f *testing.F) {
 	f.Add((&Snapshot{Position{2, 5}, 7, []byte("state")}).Encode())
 	f.Fuzz(func(t *testing.T, data []byte) {
-		s, err := DecodeSnapshot(data)
+		s, err := decodeSnapshot(data)
 		if err != nil {
 			return
 		}
-		if again, err := DecodeSnapshot(s.Encode()); err != nil || cmp.Diff(s, again) != "" {
+		if again, err := decodeSnapshot(s.Encode()); err != nil || cmp.Diff(s, again) != "" {
 			t.Errorf("decoded %v, and of that %v, %v", s, again, err)
 		}
 	})

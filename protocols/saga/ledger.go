@@ -44,8 +44,8 @@ type Effect struct {
 	Compensated bool   `json:"compensated,omitempty"`
 }
 
-// NewLedger returns a ledger with these accounts.
-func NewLedger(accounts map[string]int64) *Ledger {
+// newLedger returns a ledger with these accounts.
+func newLedger(accounts map[string]int64) *Ledger {
 	return &Ledger{Accounts: maps.Clone(accounts), Sagas: make(map[string]*Entry)}
 }
 
@@ -165,8 +165,8 @@ func (l *Ledger) Executed() (sagas []string) {
 	return sagas
 }
 
-// Overdrawn returns an account with a negative balance, or "".
-func (l *Ledger) Overdrawn() string {
+// overdrawn returns an account with a negative balance, or "".
+func (l *Ledger) overdrawn() string {
 	first, found := "", false
 	//seedbed:allow the smallest name does not depend on the order
 	for account, balance := range l.Accounts {

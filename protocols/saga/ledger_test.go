@@ -13,7 +13,7 @@ import (
 func runCommands(t *testing.T, seed choice.Source, rules *Rules) string {
 	draw := choice.NewStream(seed, "test", "ledger")
 	const total = 20
-	l := NewLedger(map[string]int64{"a": total, "b": 0})
+	l := newLedger(map[string]int64{"a": total, "b": 0})
 	executed := make(map[string]int)
 	over := make(map[string]bool)
 	for range 30 {
@@ -38,8 +38,8 @@ func runCommands(t *testing.T, seed choice.Source, rules *Rules) string {
 		switch {
 		case l.Accounts["a"]+l.Accounts["b"]+l.Held() != total:
 			return "the total has changed"
-		case l.Overdrawn() != "":
-			return l.Overdrawn() + " is overdrawn"
+		case l.overdrawn() != "":
+			return l.overdrawn() + " is overdrawn"
 		case ok != (isExecuted == (command.Action != Undo)):
 			return "the reply does not match the ledger"
 		case isExecuted && over[saga]:

@@ -59,12 +59,12 @@ func start(p *sim.Process, options Options) *orchestrator {
 
 // run executes sagas forever.
 func (o *orchestrator) run() {
-	if s := o.sagas.Unfinished(); s != nil && s.Phase != Placed {
+	if s := o.sagas.unfinished(); s != nil && s.Phase != placed {
 		o.noteResumption(s)
 		o.Sometimes("a saga was resumed", true)
 	}
 	for {
-		if s := o.sagas.Unfinished(); s != nil {
+		if s := o.sagas.unfinished(); s != nil {
 			o.execute(s)
 		} else {
 			o.receiveReply(nil, sim.MaxTime)
@@ -77,36 +77,36 @@ func (o *orchestrator) run() {
 // executed: .., C2, C1.
 func (o *orchestrator) execute(s *Saga) {
 	last := len(Services()) - 1
-	if s.Phase == Placed {
-		o.advance(s, Doing, 0)
+	if s.Phase == placed {
+		o.advance(s, doing, 0)
 	}
-	for s.Phase == Doing {
+	for s.Phase == doing {
 		switch reply, ok := o.await(s, o.options.Timeout); {
 		case !ok:
 			o.noteTimeout(s)
-			o.advance(s, Undoing, s.Step)
+			o.advance(s, undoing, s.Step)
 		case !reply.OK && s.Step == 0:
-			o.advance(s, Aborted, 0)
+			o.advance(s, aborted, 0)
 		case !reply.OK:
-			o.advance(s, Undoing, s.Step-1)
+			o.advance(s, undoing, s.Step-1)
 		case s.Step < last:
-			o.advance(s, Doing, s.Step+1)
+			o.advance(s, doing, s.Step+1)
 		default:
-			o.advance(s, Confirming, 0)
+			o.advance(s, confirming, 0)
 		}
 	}
-	for s.Phase == Undoing {
+	for s.Phase == undoing {
 		if o.requestUntilAnswered(s); s.Step > 0 {
-			o.advance(s, Undoing, s.Step-1)
+			o.advance(s, undoing, s.Step-1)
 		} else {
-			o.advance(s, Aborted, 0)
+			o.advance(s, aborted, 0)
 		}
 	}
-	for s.Phase == Confirming {
+	for s.Phase == confirming {
 		if o.requestUntilAnswered(s); s.Step < last {
-			o.advance(s, Confirming, s.Step+1)
+			o.advance(s, confirming, s.Step+1)
 		} else {
-			o.advance(s, Completed, 0)
+			o.advance(s, completed, 0)
 		}
 	}
 }
@@ -196,7 +196,7 @@ func (o *orchestrator) receiveReply(s *Saga, timeout time.Duration) (Reply, bool
 	case *Place:
 		if o.sagas.find(m.ID) == nil {
 			o.noteOrder(m.Order)
-			o.commit(outbox.Transaction{Change: encode(&Saga{Order: m.Order, Phase: Placed})})
+			o.commit(outbox.Transaction{Change: encode(&Saga{Order: m.Order, Phase: placed})})
 		}
 		o.answer(from, m.ID)
 	case *Read:
@@ -227,6 +227,6 @@ func (o *orchestrator) answer(to sim.NodeID, id string) {
 // publish publishes the progress of a saga as the orchestrator's abstract
 // state, like [sim.Stated] for nodes.
 func (o *orchestrator) publish(s *Saga) {
-	phase := slices.Index([]Phase{Placed, Doing, Undoing, Confirming, Completed, Aborted}, s.Phase)
+	phase := slices.Index([]Phase{placed, doing, undoing, confirming, completed, aborted}, s.Phase)
 	o.Publish(sim.State{Own: uint64(phase)<<2 | uint64(s.Step)})
 }

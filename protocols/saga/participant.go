@@ -23,7 +23,7 @@ type Participant struct {
 // NewParticipant returns a service. The name is one of [Services], and accounts
 // are its initial accounts.
 func NewParticipant(name string, accounts map[string]int64, rules *Rules, o outbox.Options) *Participant {
-	return &Participant{name: name, Ledger: NewLedger(accounts), rules: rules, options: o}
+	return &Participant{name: name, Ledger: newLedger(accounts), rules: rules, options: o}
 }
 
 // Start implements [sim.Node].
@@ -37,7 +37,7 @@ func (s *Participant) Start(env sim.Env) {
 // Receive implements [sim.Node].
 func (s *Participant) Receive(from sim.NodeID, m sim.Message) {
 	s.Endpoint.Receive(from, m)
-	account := s.Ledger.Overdrawn()
+	account := s.Ledger.overdrawn()
 	if account != "" {
 		s.noteOverdraft(account)
 	}

@@ -26,39 +26,39 @@ type Saga struct {
 // A Phase is a phase of a saga.
 type Phase string
 
-// Phases of a saga. After Doing follow Confirming and Completed if all steps
-// succeed, and Undoing and Aborted otherwise.
+// Phases of a saga. After doing follow confirming and completed if all steps
+// succeed, and undoing and aborted otherwise.
 const (
-	Placed     Phase = "placed" // not started
-	Doing      Phase = "doing"
-	Undoing    Phase = "undoing"
-	Confirming Phase = "confirming"
-	Completed  Phase = "completed"
-	Aborted    Phase = "aborted"
+	placed     Phase = "placed" // not started
+	doing      Phase = "doing"
+	undoing    Phase = "undoing"
+	confirming Phase = "confirming"
+	completed  Phase = "completed"
+	aborted    Phase = "aborted"
 )
 
 // action returns the action that services execute in a phase.
 func (p Phase) action() Action {
 	switch p {
-	case Doing:
+	case doing:
 		return Do
-	case Undoing:
+	case undoing:
 		return Undo
-	case Confirming:
+	case confirming:
 		return Confirm
 	}
 	return ""
 }
 
 // Ended reports whether the saga has ended.
-func (s *Saga) Ended() bool { return s.Phase == Completed || s.Phase == Aborted }
+func (s *Saga) Ended() bool { return s.Phase == completed || s.Phase == aborted }
 
 // Status returns the status of the order.
 func (s *Saga) Status() Status {
 	switch s.Phase {
-	case Completed:
+	case completed:
 		return Shipped
-	case Aborted:
+	case aborted:
 		return Rejected
 	default:
 		return Pending
@@ -70,7 +70,7 @@ func (s *Saga) service() string { return Services()[s.Step] }
 
 // command returns the current command.
 func (s *Saga) command() Command {
-	if s.Phase == Doing {
+	if s.Phase == doing {
 		return s.Order.step(s.service())
 	}
 	return Command{Action: s.Phase.action(), Saga: s.ID}
@@ -89,12 +89,12 @@ func (s *Sagas) find(id string) *Saga { return s.byID[id] }
 
 // Left returns the number of sagas from the first on that has not ended.
 func (s *Sagas) Left() int {
-	s.Unfinished()
+	s.unfinished()
 	return len(s.all) - s.ended
 }
 
-// Unfinished returns the first saga that has not ended, or nil.
-func (s *Sagas) Unfinished() *Saga {
+// unfinished returns the first saga that has not ended, or nil.
+func (s *Sagas) unfinished() *Saga {
 	for ; s.ended < len(s.all); s.ended++ {
 		if saga := s.all[s.ended]; !saga.Ended() {
 			return saga

@@ -16,7 +16,7 @@ func TestSagasAreFoundByOrderAndProgress(t *testing.T) {
 		for range rapid.IntRange(0, 30).Draw(t, "changes") {
 			saga := Saga{
 				Order: Order{ID: fmt.Sprint(rapid.IntRange(1, 6).Draw(t, "order"))},
-				Phase: rapid.SampledFrom([]Phase{Placed, Doing, Completed, Aborted}).Draw(t, "phase"),
+				Phase: rapid.SampledFrom([]Phase{placed, doing, completed, aborted}).Draw(t, "phase"),
 			}
 			i := slices.IndexFunc(model, func(before *Saga) bool { return before.ID == saga.ID })
 			switch {
@@ -41,7 +41,7 @@ func TestSagasAreFoundByOrderAndProgress(t *testing.T) {
 			if i := slices.IndexFunc(model, func(saga *Saga) bool { return !saga.Ended() }); i >= 0 {
 				unfinished = model[i]
 			}
-			if diff := cmp.Diff(model, s.All()) + cmp.Diff(unfinished, s.Unfinished()); diff != "" {
+			if diff := cmp.Diff(model, s.All()) + cmp.Diff(unfinished, s.unfinished()); diff != "" {
 				t.Fatalf("all and the first unfinished (-want +got):\n%s", diff)
 			}
 		}

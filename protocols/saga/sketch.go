@@ -15,7 +15,7 @@ func (o *orchestrator) sketch(s *sketch.Sketch) {
 		s.Role("knows no order")
 		s.Field("order", sketch.None)
 		s.Field("buys", "nothing")
-		drawSteps(s, &Saga{Phase: Placed})
+		drawSteps(s, &Saga{Phase: placed})
 		s.Field("waits for", "nobody")
 		return
 	}
@@ -30,7 +30,7 @@ func (o *orchestrator) sketch(s *sketch.Sketch) {
 	}
 }
 
-// current is like [Sagas.Unfinished], but changes nothing, and returns the last saga if all have ended.
+// current is like [Sagas.unfinished], but changes nothing, and returns the last saga if all have ended.
 func (s *Sagas) current() *Saga {
 	for _, saga := range s.all[s.ended:] {
 		if !saga.Ended() {
@@ -46,11 +46,11 @@ func (s *Sagas) current() *Saga {
 // activity returns what an orchestrator does in a phase.
 func (p Phase) activity() string {
 	switch p {
-	case Placed, Doing:
+	case placed, doing:
 		return "runs the steps"
-	case Undoing:
+	case undoing:
 		return "compensates"
-	case Confirming:
+	case confirming:
 		return "confirms"
 	default:
 		return "idle"
@@ -76,11 +76,11 @@ func stepCell(text string, stage Stage) sketch.Cell {
 // stage returns what the orchestrator takes the stage of a step to be. A requested step may have been executed.
 func (s *Saga) stage(step int) Stage {
 	switch {
-	case s.Phase == Completed, s.Phase == Confirming && step < s.Step:
+	case s.Phase == completed, s.Phase == confirming && step < s.Step:
 		return confirmed
-	case s.Phase == Aborted, s.Phase == Undoing && step > s.Step:
+	case s.Phase == aborted, s.Phase == undoing && step > s.Step:
 		return undone
-	case s.Phase == Placed, s.Phase == Doing && step > s.Step:
+	case s.Phase == placed, s.Phase == doing && step > s.Step:
 		return none
 	default:
 		return held

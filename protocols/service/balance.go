@@ -18,12 +18,12 @@ func RoundRobin() Choice {
 	}
 }
 
-// Any picks any replica.
-func Any(random Random, n int, _ func(int) int) int { return random(n) }
+// anyReplica picks any replica.
+func anyReplica(random Random, n int, _ func(int) int) int { return random(n) }
 
 // LeastRequests picks the replica with the fewest open calls.
 func LeastRequests(random Random, n int, load func(int) int) int {
-	best := Any(random, n, load) // not always the first of those with the same load
+	best := anyReplica(random, n, load) // not always the first of those with the same load
 	for i := range n {
 		if load(i) < load(best) {
 			best = i
@@ -35,7 +35,7 @@ func LeastRequests(random Random, n int, load func(int) int) int {
 // TwoChoices picks two replicas at random, and takes the one with fewer open calls. Unlike with LeastRequests,
 // callers that know nothing of each other don't all pick the same one.
 func TwoChoices(random Random, n int, load func(int) int) int {
-	a, b := Any(random, n, load), Any(random, n, load)
+	a, b := anyReplica(random, n, load), anyReplica(random, n, load)
 	if load(b) < load(a) {
 		return b
 	}

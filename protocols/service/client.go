@@ -31,9 +31,9 @@ type request struct {
 	done  func(Status)
 }
 
-// NewClient returns a client without requests. The node must pass each [Answer] that it receives
+// newClient returns a client without requests. The node must pass each [Answer] that it receives
 // to [Client.Receive].
-func NewClient(env sim.Env) *Client { return &Client{env: env, open: make(map[uint64]*request)} }
+func newClient(env sim.Env) *Client { return &Client{env: env, open: make(map[uint64]*request)} }
 
 // To returns a caller that sends each call to one server.
 func (c *Client) To(server sim.NodeID) Caller {

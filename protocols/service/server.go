@@ -77,7 +77,7 @@ func NewServer(o Options) *Server {
 // Start implements [sim.Node].
 func (s *Server) Start(env sim.Env) {
 	narrate.Attach(env, s.sketch)
-	s.env, s.client, s.random = env, NewClient(env), env.Rand("work")
+	s.env, s.client, s.random = env, newClient(env), env.Rand("work")
 	if s.options.Calls != nil {
 		s.calls = s.options.Calls(env, s.client)
 	}

@@ -21,7 +21,7 @@ type Bank struct {
 
 // New returns a bank that starts with this amount.
 func New(amount int64, o outbox.Options) *Bank {
-	return &Bank{options: o, Books: NewBooks(amount)}
+	return &Bank{options: o, Books: newBooks(amount)}
 }
 
 // Topic returns the topic of the messages to a bank.

@@ -30,8 +30,8 @@ const (
 	credit = "credit"
 )
 
-// NewBooks returns books with this balance.
-func NewBooks(amount int64) Books {
+// newBooks returns books with this balance.
+func newBooks(amount int64) Books {
 	return Books{Amount: amount, Debited: make(map[string]int64), Refused: make(map[string]int64)}
 }
 
@@ -78,6 +78,6 @@ func (b *Books) Snapshot() string {
 
 // Restore implements [outbox.State].
 func (b *Books) Restore(snapshot string) error {
-	*b = NewBooks(0)
+	*b = newBooks(0)
 	return json.Unmarshal([]byte(snapshot), b)
 }

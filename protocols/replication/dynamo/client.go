@@ -89,12 +89,12 @@ func (c *Client) write(m *Put) (siblings []string, err error) {
 	c.writes++
 	m.Number, m.Context = c.writes, s.context
 	if c.options.Invariants != nil {
-		c.options.Invariants.Writes(c.process.ID(), m.Key)
+		c.options.Invariants.onWrites(c.process.ID(), m.Key)
 	}
 	s.Begin()
 	siblings, err = s.ask(m, c.process.Elapsed()+1) // time for one try
 	if err == nil && c.options.Invariants != nil {
-		c.options.Invariants.Wrote(c.process.ID(), m.Key)
+		c.options.Invariants.onWrote(c.process.ID(), m.Key)
 	}
 	return siblings, err
 }
@@ -105,7 +105,7 @@ func (s *session) ask(m sim.Message, deadline time.Duration) (siblings []string,
 		return nil, err
 	}
 	s.context = s.context.join(answer.Object.Context)
-	return answer.Object.Values(), nil
+	return answer.Object.values(), nil
 }
 
 // Do carries out a [history.Read], [history.Write] or [history.Delete]. The answer has all

@@ -21,11 +21,11 @@ func NewInvariants(report func(key, property, message string)) *Invariants {
 	return &Invariants{report: report, writers: make(map[string]map[sim.NodeID]bool), unanswered: make(map[string]int)}
 }
 
-// Writes is called when a client begins to write or delete a key.
-func (v *Invariants) Writes(_ sim.NodeID, key string) { v.unanswered[key]++ }
+// onWrites is called when a client begins to write or delete a key.
+func (v *Invariants) onWrites(_ sim.NodeID, key string) { v.unanswered[key]++ }
 
-// Wrote is called when the client has the answer.
-func (v *Invariants) Wrote(client sim.NodeID, key string) {
+// onWrote is called when the client has the answer.
+func (v *Invariants) onWrote(client sim.NodeID, key string) {
 	v.unanswered[key]--
 	if v.writers[key] == nil {
 		v.writers[key] = make(map[sim.NodeID]bool)
@@ -33,8 +33,8 @@ func (v *Invariants) Wrote(client sim.NodeID, key string) {
 	v.writers[key][client] = true
 }
 
-// Stored is called when a node has stored an object.
-func (v *Invariants) Stored(node sim.NodeID, key string, o Object) {
+// onStored is called when a node has stored an object.
+func (v *Invariants) onStored(node sim.NodeID, key string, o Object) {
 	writers, unanswered := len(v.writers[key]), v.unanswered[key]
 	if len(o.Versions) > writers+unanswered {
 		v.report(key, "bounded siblings", fmt.Sprintf("bounded siblings: node %v has %d versions of %s, want at most %d: clients that have written it %d, writes without an answer %d; %v",

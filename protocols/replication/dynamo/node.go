@@ -165,19 +165,19 @@ func (n *Node) store(at place, o Object, client sim.NodeID, number uint64) {
 	n.data.put(at, o, client, number)
 	n.data.compact(n.options.Compact)
 	if !n.options.LastWriterWins {
-		n.env.Sometimes("a key has siblings", len(o.Values()) > 1)
+		n.env.Sometimes("a key has siblings", len(o.values()) > 1)
 	}
 	if at.hint != 0 && !known {
 		n.publishRole()
 	}
 	if n.options.Invariants != nil {
-		n.options.Invariants.Stored(n.env.ID(), at.key, o)
+		n.options.Invariants.onStored(n.env.ID(), at.key, o)
 	}
 }
 
 // Values returns the values of a key, as this node would return them without asking
 // others.
-func (n *Node) Values(key string) []string { return n.object(key).Values() }
+func (n *Node) Values(key string) []string { return n.object(key).values() }
 
 // Keys returns the keys that this node stores, sorted.
 func (n *Node) Keys() []string {

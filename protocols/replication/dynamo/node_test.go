@@ -26,7 +26,7 @@ func TestRepeatedWriteHasNoEffect(t *testing.T) {
 	var client sim.NodeID
 	c.Go("bob", func(p *sim.Process) {
 		client = p.ID()
-		c.options.Invariants.Writes(client, "x")
+		c.options.Invariants.onWrites(client, "x")
 		for range 2 {
 			p.Send(1, put)
 			p.Sleep(500 * time.Millisecond)
@@ -200,7 +200,7 @@ func TestTimestampIsGreaterThanAllSeen(t *testing.T) {
 	c := newCluster(t, 3, Options{LastWriterWins: true})
 	c.RunFor(0)
 	const seen = 1 << 60
-	c.options.Invariants.Writes(3, "x")
+	c.options.Invariants.onWrites(3, "x")
 	c.node(1).put(3, &Put{Number: 1, Key: "x", Value: "apples", Context: Context{Time: seen}})
 	if time := c.node(1).object("x").Versions[0].Time; time <= seen {
 		t.Errorf("timestamp %d, want more than %d", time, uint64(seen))

@@ -86,9 +86,9 @@ func (o Object) latest() Object {
 	return o
 }
 
-// Values returns the values of all siblings. There are none if the key was deleted,
+// values returns the values of all siblings. There are none if the key was deleted,
 // or never written.
-func (o Object) Values() []string {
+func (o Object) values() []string {
 	var values []string
 	for _, v := range o.Versions {
 		if !v.Deleted {

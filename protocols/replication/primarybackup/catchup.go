@@ -54,7 +54,7 @@ func (n *Replica) truncate(index uint64) {
 	n.env.Log("truncates its log after entry %d; it ended at %v", index, n.log.Last())
 	n.env.Sometimes("a divergent suffix was truncated", true)
 	if n.invariants != nil {
-		n.invariants.Truncated(n.id, index, n.commit)
+		n.invariants.onTruncated(n.id, index, n.commit)
 	}
 	n.log.Truncate(index)
 	n.synced = min(n.synced, index)
@@ -70,7 +70,7 @@ func (n *Replica) truncate(index uint64) {
 // installState replaces the log by the state of another replica.
 func (n *Replica) installState(state *replog.Snapshot) {
 	if n.invariants != nil {
-		n.invariants.Truncated(n.id, state.Index, n.commit)
+		n.invariants.onTruncated(n.id, state.Index, n.commit)
 	}
 	n.saveState(state)
 	n.must(n.restoreState())
@@ -78,7 +78,7 @@ func (n *Replica) installState(state *replog.Snapshot) {
 	n.env.Sometimes("a replica installed the state of another one", true)
 	n.env.Log("installs the state up to entry %v", state.Position)
 	if n.invariants != nil {
-		n.invariants.Applied(n.id, n.commit, state.Digest)
+		n.invariants.onApplied(n.id, n.commit, state.Digest)
 	}
 }
 

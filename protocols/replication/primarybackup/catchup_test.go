@@ -139,7 +139,7 @@ func TestAsyncReplicaTruncatesDivergingEntries(t *testing.T) {
 	}
 	c.Buggify(wholeState, choice.Always)
 	c.Buggify(earlyState, choice.Always)
-	c.RunWhile(func() bool { return !c.replica(3).Leads() }, c.Now()+time.Second)
+	c.RunWhile(func() bool { return !c.replica(3).leads() }, c.Now()+time.Second)
 	c.Buggify(wholeState, 0)
 	c.Buggify(earlyState, 0)
 	c.RunFor(2 * time.Millisecond)

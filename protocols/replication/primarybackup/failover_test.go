@@ -20,7 +20,7 @@ func TestViewServiceRemembersAcknowledgement(t *testing.T) {
 	c.Crash(2)
 	c.Restart(1)
 	c.RunFor(time.Second)
-	expect(t, "a backup became primary", c.replica(3).Leads() && c.replica(3).View().Number == 2, true)
+	expect(t, "a backup became primary", c.replica(3).leads() && c.replica(3).View().Number == 2, true)
 }
 
 // The backups fail together or one after the other, and restart later.
@@ -100,7 +100,7 @@ func TestEnteredViewIsDurable(t *testing.T) {
 	expect(t, "answer", c.append(2, "a").Status, OK)
 	c.RunFor(50 * time.Millisecond)
 	c.Partition(2)
-	c.RunWhile(func() bool { return !c.replica(3).Leads() }, c.Now()+time.Second)
+	c.RunWhile(func() bool { return !c.replica(3).leads() }, c.Now()+time.Second)
 	expect(t, "view of the backup", c.replica(4).View().Number, uint64(2))
 	c.Crash(4)
 	c.Heal()
@@ -139,7 +139,7 @@ func TestAsyncViewServiceSelectsLatestLog(t *testing.T) {
 	c.Crash(2)
 	c.Heal()
 	c.RunFor(200 * time.Millisecond)
-	expect(t, "the new primary serves", c.replica(4).Leads(), true)
+	expect(t, "the new primary serves", c.replica(4).leads(), true)
 	_, values := c.replica(4).Applied()
 	expect(t, "value", values["k"], "a")
 }
@@ -159,6 +159,6 @@ func TestWaitingReadsAreLimited(t *testing.T) {
 	expect(t, "waiting reads", len(n.reads), 0)
 	c.Crash(2)
 	c.RunFor(200 * time.Millisecond)
-	expect(t, "the new primary serves", c.replica(3).Leads(), true)
+	expect(t, "the new primary serves", c.replica(3).leads(), true)
 	expect(t, "gathered answers in memory", len(c.replica(3).parts), 0)
 }

@@ -61,11 +61,11 @@ func (v *Invariants) Losses() Losses {
 	return l
 }
 
-// PrimaryBegan is called when a replica becomes primary. Its log ends at
+// onPrimaryBegan is called when a replica becomes primary. Its log ends at
 // last. The function returns the digest of the log up to an index, if the
 // log still has it.
 // It checks "one primary" and "primary completeness".
-func (v *Invariants) PrimaryBegan(node sim.NodeID, view, last uint64, digest func(uint64) (uint64, bool)) {
+func (v *Invariants) onPrimaryBegan(node sim.NodeID, view, last uint64, digest func(uint64) (uint64, bool)) {
 	if other, ok := v.primaries[view]; ok && other != node {
 		v.report("one primary", fmt.Sprintf("one primary: nodes %v and %v are both primary of view %d", other, node, view))
 	}
@@ -87,9 +87,9 @@ func (v *Invariants) PrimaryBegan(node sim.NodeID, view, last uint64, digest fun
 	}
 }
 
-// Stored is called when an entry is durable.
+// onStored is called when an entry is durable.
 // It checks "log matching".
-func (v *Invariants) Stored(node sim.NodeID, at Position, digest uint64) {
+func (v *Invariants) onStored(node sim.NodeID, at Position, digest uint64) {
 	if other, ok := v.stored[at]; ok && other != digest {
 		v.report("log matching", fmt.Sprintf("log matching: node %v has entry %d of view %d, like another node, but their logs differ up to that entry", node, at.Index, at.Term))
 	}
@@ -97,27 +97,27 @@ func (v *Invariants) Stored(node sim.NodeID, at Position, digest uint64) {
 	delete(v.stored, Position{Term: at.Term, Index: at.Index - window})
 }
 
-// Truncated is called when a replica removes all entries after index. The
+// onTruncated is called when a replica removes all entries after index. The
 // last one that it had applied is applied.
 // It checks "committed stays".
-func (v *Invariants) Truncated(node sim.NodeID, index, applied uint64) {
+func (v *Invariants) onTruncated(node sim.NodeID, index, applied uint64) {
 	if v.mode.Lossless() && index < applied {
 		v.report("committed stays", fmt.Sprintf("committed stays: node %v removes all entries after %d, but had applied those up to %d", node, index, applied))
 	}
 }
 
-// Acknowledged is called when a replica acknowledges the update at index to
+// onAcknowledged is called when a replica acknowledges the update at index to
 // a client.
-func (v *Invariants) Acknowledged(view, index, digest uint64) {
+func (v *Invariants) onAcknowledged(view, index, digest uint64) {
 	v.acks = append(v.acks, ack{view: view, index: index, digest: digest})
 	if len(v.acks) > window {
 		v.acks = append(v.acks[:0], v.acks[window/2:]...)
 	}
 }
 
-// Applied is called when a replica has applied all entries up to index.
+// onApplied is called when a replica has applied all entries up to index.
 // It checks "committed stays".
-func (v *Invariants) Applied(node sim.NodeID, index, digest uint64) {
+func (v *Invariants) onApplied(node sim.NodeID, index, digest uint64) {
 	if !v.mode.Lossless() {
 		return
 	}

@@ -103,7 +103,7 @@ func (n *Replica) persist() {
 	for ; n.synced < n.log.LastIndex(); n.synced++ {
 		e := n.log.At(n.synced + 1)
 		if n.invariants != nil {
-			n.invariants.Stored(n.id, e.Position(), e.Digest())
+			n.invariants.onStored(n.id, e.Position(), e.Digest())
 		}
 	}
 	n.env.Point(recordsSynced)

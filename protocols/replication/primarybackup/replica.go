@@ -142,7 +142,7 @@ func (n *Replica) startRole(continues bool) {
 // it. Rounds start at a number that was not used before the restart.
 func (n *Replica) beginView() {
 	if n.invariants != nil {
-		n.invariants.PrimaryBegan(n.id, n.view.Number, n.log.LastIndex(), n.log.Digest)
+		n.invariants.onPrimaryBegan(n.id, n.view.Number, n.log.LastIndex(), n.log.Digest)
 	}
 	n.viewStart = n.append(Entry{})
 	n.round = n.viewStart << 32

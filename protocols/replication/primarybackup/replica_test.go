@@ -23,7 +23,7 @@ func TestReplacedPrimaryForgetsWaitingClients(t *testing.T) {
 	expect(t, "backups of the new primary", c.replica(3).View().Backups, []sim.NodeID{2})
 	c.Crash(3)
 	c.RunFor(200 * time.Millisecond)
-	expect(t, "the first primary serves again", c.replica(2).Leads(), true)
+	expect(t, "the first primary serves again", c.replica(2).leads(), true)
 	reply := c.retry(2, "a")
 	if reply == nil {
 		t.Fatal("no answer to the retried update")

@@ -181,7 +181,7 @@ func (n *Replica) apply(index uint64) {
 			delete(n.waiting, e.Session)
 			output, _ := n.machine.answered(e.Session, e.Sequence)
 			if n.invariants != nil {
-				n.invariants.Acknowledged(n.view.Number, e.Index, e.Digest())
+				n.invariants.onAcknowledged(n.view.Number, e.Index, e.Digest())
 			}
 			n.noteAcknowledged(e.Index)
 			n.env.Send(w.client, &Reply{Output: output})
@@ -189,7 +189,7 @@ func (n *Replica) apply(index uint64) {
 	}
 	digest, _ := n.log.Digest(n.commit)
 	if n.invariants != nil {
-		n.invariants.Applied(n.id, n.commit, digest)
+		n.invariants.onApplied(n.id, n.commit, digest)
 	}
 	n.recordProgress()
 	n.saveStateIfDue()

@@ -28,7 +28,7 @@ func TestAnswerFromBeforeRestartDoesNotConfirmView(t *testing.T) {
 	c.Crash(2)
 	c.Restart(2)
 	c.RunFor(10 * time.Millisecond)
-	expect(t, "the primary continues in its view", c.replica(2).Leads() && c.replica(2).View().Number == 1 && c.replica(2).Settled(), true)
+	expect(t, "the primary continues in its view", c.replica(2).leads() && c.replica(2).View().Number == 1 && c.replica(2).Settled(), true)
 	c.Impose(network.Condition{From: []int{2}, To: []int{1, 3}, Cut: true})
 	c.Impose(network.Condition{From: []int{1}, To: []int{2}, Cut: true})
 	c.RunFor(200 * time.Millisecond)
@@ -49,7 +49,7 @@ func TestAcknowledgedUpdatesSurviveRestarts(t *testing.T) {
 		for round := range 6 {
 			primary := c.replicas[0]
 			for _, id := range c.replicas {
-				if n := c.replica(id); n.Leads() && n.View().Number >= c.replica(primary).View().Number {
+				if n := c.replica(id); n.leads() && n.View().Number >= c.replica(primary).View().Number {
 					primary = id
 				}
 			}

@@ -10,8 +10,8 @@ import (
 // View returns the latest view that the replica has entered.
 func (n *Replica) View() View { return n.view }
 
-// Leads reports whether the replica acts as primary. It may have been replaced.
-func (n *Replica) Leads() bool { return n.role == primary }
+// leads reports whether the replica acts as primary. It may have been replaced.
+func (n *Replica) leads() bool { return n.role == primary }
 
 // Applied returns the index of the last applied entry, and the values by key.
 func (n *Replica) Applied() (index uint64, values map[string]string) {

@@ -73,5 +73,5 @@ func (c *Client) Do(in history.Input) (history.Output, error) {
 		return history.Output{}, c.Write(in.Key, in.Value)
 	}
 	version, err := c.Read(in.Key)
-	return history.Output{Value: version.Value, Found: version.Written()}, err
+	return history.Output{Value: version.Value, Found: version.written()}, err
 }

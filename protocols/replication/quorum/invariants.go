@@ -37,9 +37,9 @@ func NewInvariants(report func(key, property, message string)) *Invariants {
 	}
 }
 
-// Stored is called when a replica has stored a version.
+// onStored is called when a replica has stored a version.
 // It checks that timestamps are unique.
-func (v *Invariants) Stored(node sim.NodeID, key string, version Version) {
+func (v *Invariants) onStored(node sim.NodeID, key string, version Version) {
 	at := stamped{key, version.Timestamp}
 	other, known := v.values[at]
 	if known && other != version.Value {
@@ -48,15 +48,15 @@ func (v *Invariants) Stored(node sim.NodeID, key string, version Version) {
 	v.values[at] = version.Value
 }
 
-// QueryBegan is called when a replica begins a query phase.
-func (v *Invariants) QueryBegan(node sim.NodeID, phase PhaseID, key string) {
+// onQueryBegan is called when a replica begins a query phase.
+func (v *Invariants) onQueryBegan(node sim.NodeID, phase PhaseID, key string) {
 	v.expected[observedPhase{node, phase}] = v.completed[key]
 }
 
-// QueryEnded is called when a read quorum has answered; latest is the
+// onQueryEnded is called when a read quorum has answered; latest is the
 // greatest timestamp.
 // It checks that quorums meet.
-func (v *Invariants) QueryEnded(node sim.NodeID, phase PhaseID, key string, latest Timestamp) {
+func (v *Invariants) onQueryEnded(node sim.NodeID, phase PhaseID, key string, latest Timestamp) {
 	at := observedPhase{node, phase}
 	if expected := v.expected[at]; latest.compare(expected) < 0 {
 		v.report(key, "quorums meet", fmt.Sprintf("quorums meet: node %v finds %v at %s, but a write quorum had acknowledged timestamp %v before", node, latest, key, expected))
@@ -64,8 +64,8 @@ func (v *Invariants) QueryEnded(node sim.NodeID, phase PhaseID, key string, late
 	delete(v.expected, at)
 }
 
-// Propagated is called when a write quorum has this version or a newer one.
-func (v *Invariants) Propagated(key string, timestamp Timestamp) {
+// onPropagated is called when a write quorum has this version or a newer one.
+func (v *Invariants) onPropagated(key string, timestamp Timestamp) {
 	if timestamp.compare(v.completed[key]) > 0 {
 		v.completed[key] = timestamp
 	}

@@ -15,33 +15,33 @@ func TestInvariantsReportEachViolation(t *testing.T) {
 		want []string
 	}{
 		{"the same version on two replicas", func(v *Invariants) {
-			v.Stored(1, "x", Version{one, "a"})
-			v.Stored(2, "x", Version{one, "a"})
-			v.Stored(2, "y", Version{one, "b"})
+			v.onStored(1, "x", Version{one, "a"})
+			v.onStored(2, "x", Version{one, "a"})
+			v.onStored(2, "y", Version{one, "b"})
 		}, nil},
 		{"two values with one timestamp", func(v *Invariants) {
-			v.Stored(1, "x", Version{one, "a"})
-			v.Stored(2, "x", Version{one, "b"})
+			v.onStored(1, "x", Version{one, "a"})
+			v.onStored(2, "x", Version{one, "b"})
 		}, []string{"unique timestamps"}},
 		{"one query finds the propagated version, another one a newer version", func(v *Invariants) {
-			v.Propagated("x", one)
-			v.QueryBegan(1, PhaseID{1, 1}, "x")
-			v.QueryBegan(2, PhaseID{1, 1}, "x")
-			v.QueryEnded(1, PhaseID{1, 1}, "x", one)
-			v.QueryEnded(2, PhaseID{1, 1}, "x", two)
+			v.onPropagated("x", one)
+			v.onQueryBegan(1, PhaseID{1, 1}, "x")
+			v.onQueryBegan(2, PhaseID{1, 1}, "x")
+			v.onQueryEnded(1, PhaseID{1, 1}, "x", one)
+			v.onQueryEnded(2, PhaseID{1, 1}, "x", two)
 		}, nil},
 		{"a query began earlier, or is for another key", func(v *Invariants) {
-			v.QueryBegan(1, PhaseID{1, 1}, "x")
-			v.Propagated("x", one)
-			v.QueryBegan(1, PhaseID{1, 2}, "y")
-			v.QueryEnded(1, PhaseID{1, 1}, "x", Timestamp{})
-			v.QueryEnded(1, PhaseID{1, 2}, "y", Timestamp{})
+			v.onQueryBegan(1, PhaseID{1, 1}, "x")
+			v.onPropagated("x", one)
+			v.onQueryBegan(1, PhaseID{1, 2}, "y")
+			v.onQueryEnded(1, PhaseID{1, 1}, "x", Timestamp{})
+			v.onQueryEnded(1, PhaseID{1, 2}, "y", Timestamp{})
 		}, nil},
 		{"a query misses the newer of two versions", func(v *Invariants) {
-			v.Propagated("x", two)
-			v.Propagated("x", one)
-			v.QueryBegan(1, PhaseID{1, 1}, "x")
-			v.QueryEnded(1, PhaseID{1, 1}, "x", one)
+			v.onPropagated("x", two)
+			v.onPropagated("x", one)
+			v.onQueryBegan(1, PhaseID{1, 1}, "x")
+			v.onQueryEnded(1, PhaseID{1, 1}, "x", one)
 		}, []string{"quorums meet"}},
 	} {
 		var found []string

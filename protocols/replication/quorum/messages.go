@@ -72,7 +72,7 @@ func (m *Query) String() string { return "the latest version of " + m.Key }
 
 func (m *Found) String() string {
 	switch {
-	case !m.Version.Written():
+	case !m.Version.written():
 		return "nothing"
 	case m.Held:
 		return m.Version.brief() + ", on a write quorum"

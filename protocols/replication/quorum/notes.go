@@ -51,7 +51,7 @@ func (r *Replica) noteFound(p *phase) {
 	}
 	found := fmt.Sprintf("finds %s = %s on %s", p.key, p.latest.brief(), sketch.And(holders))
 	switch {
-	case !p.latest.Written():
+	case !p.latest.written():
 		r.env.Log("finds no value of %s on %s", p.key, sketch.And(holders))
 	case len(others) > 0:
 		r.env.Log("%s, but not on %s", found, sketch.And(others))

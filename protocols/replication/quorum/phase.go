@@ -39,7 +39,7 @@ type answer struct {
 func (r *Replica) query(client sim.NodeID, m *Query) {
 	id := r.nextPhase()
 	if r.options.Invariants != nil {
-		r.options.Invariants.QueryBegan(r.env.ID(), id, m.Key)
+		r.options.Invariants.onQueryBegan(r.env.ID(), id, m.Key)
 	}
 	r.begin(&phase{PhaseID: id, client: client, request: &Get{id, m.Key}, quorum: r.options.R, key: m.Key})
 }
@@ -116,14 +116,14 @@ func (r *Replica) endQuery(p *phase) {
 			holders++
 		}
 	}
-	p.held = !p.latest.Written() || r.rules.HeldByQuorum(holders, p.answered.Len(), r.options.W)
+	p.held = !p.latest.written() || r.rules.HeldByQuorum(holders, p.answered.Len(), r.options.W)
 	r.noteFound(p)
 	if r.options.R > 1 {
 		r.env.Sometimes("the replicas of a read quorum had different versions", holders < p.answered.Len())
 	}
 	r.env.Point(queryEnds)
 	if r.options.Invariants != nil {
-		r.options.Invariants.QueryEnded(r.env.ID(), p.PhaseID, p.key, p.latest.Timestamp)
+		r.options.Invariants.onQueryEnded(r.env.ID(), p.PhaseID, p.key, p.latest.Timestamp)
 	}
 	r.env.Send(p.client, &Found{p.latest, p.held})
 }
@@ -154,7 +154,7 @@ func (r *Replica) putReply(from sim.NodeID, m *PutReply) {
 	r.notePropagated(p)
 	r.env.Point(propagationEnds)
 	if r.options.Invariants != nil {
-		r.options.Invariants.Propagated(p.key, p.latest.Timestamp)
+		r.options.Invariants.onPropagated(p.key, p.latest.Timestamp)
 	}
 	r.env.Send(p.client, &Propagated{p.latest.Timestamp})
 }

@@ -145,6 +145,6 @@ func (r *Replica) store(key string, version Version) {
 	r.env.Point(versionTaken)
 	r.data.compact(r.options.Compact)
 	if r.options.Invariants != nil {
-		r.options.Invariants.Stored(r.env.ID(), key, version)
+		r.options.Invariants.onStored(r.env.ID(), key, version)
 	}
 }

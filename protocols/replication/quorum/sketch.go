@@ -18,7 +18,7 @@ func (r *Replica) sketch(s *sketch.Sketch) {
 	}
 	version := r.data.versions[key]
 	value, timestamp := sketch.None, sketch.None
-	if version.Written() {
+	if version.written() {
 		value, timestamp = sketch.Quote(version.Value, 16), r.describeTimestamp(version.Timestamp)
 	}
 	role, answers := "replica", "nobody"

@@ -28,8 +28,8 @@ type Writer struct {
 	Incarnation uint64 // from 1
 }
 
-// Written reports whether t is the timestamp of a write.
-func (t Timestamp) Written() bool { return t != Timestamp{} }
+// written reports whether t is the timestamp of a write.
+func (t Timestamp) written() bool { return t != Timestamp{} }
 
 // compare compares timestamps by number, and then by writer.
 func (t Timestamp) compare(u Timestamp) int {
@@ -44,7 +44,7 @@ func (t Timestamp) compare(u Timestamp) int {
 // incarnation if that is not the first: "3.5.2".
 func (t Timestamp) String() string {
 	switch {
-	case !t.Written():
+	case !t.written():
 		return "nothing"
 	case t.Writer == Writer{}:
 		return fmt.Sprint(t.Number)
@@ -57,7 +57,7 @@ func (t Timestamp) String() string {
 
 // String returns the value and its timestamp.
 func (v Version) String() string {
-	if !v.Written() {
+	if !v.written() {
 		return "nothing"
 	}
 	return fmt.Sprintf("%q (timestamp %v)", v.Value, v.Timestamp)
@@ -65,7 +65,7 @@ func (v Version) String() string {
 
 // brief is like String without the writer, which matters only between versions with the same number.
 func (v Version) brief() string {
-	if !v.Written() {
+	if !v.written() {
 		return "nothing"
 	}
 	return fmt.Sprintf("%q (version %d)", v.Value, v.Number)
