@@ -87,9 +87,9 @@
 // register, key, list, queue, counter, bank, lock or set of registers; objects
 // with different keys are independent. Without it the key is "".
 //
-// All objects must be empty when the recording starts: reads find nothing, counters
-// and accounts are 0, and locks are free. If registers have initial values, begin
-// with a write of them.
+// By default, all objects are empty when the recording starts: reads find nothing, counters and accounts are
+// 0, and locks are free. If registers have initial values, begin with writes of those values, or pass
+// --initial.
 //
 // The value of an acquire or release is the owner; if locks have no owners, it is "".
 // An operation that a lock refuses ends with the event "fail". If the answer has a
@@ -101,9 +101,9 @@
 // have no spaces, values no comma before a space, and elements neither spaces nor brackets.
 // history.Transaction and history.Answer return such values.
 //
-// In the answer of a transaction with several polls, a bar precedes each further one: "x=a@0 | x=b@1".
-// A record after a rebalance is marked: "x=b@1, x=a@0 rebalanced". The events "fail" and "unknown" of an
-// operation on logs may have such a value too, with the offsets and records that the client had by then.
+// In the answer of a transaction with several polls, a bar separates the polls: "x=a@0 | x=b@1". A record
+// after a rebalance is marked: "x=b@1, x=a@0 rebalanced". The events "fail" and "unknown" of an operation on
+// logs may have such a value too, with the offsets and records that the client had by then.
 //
 // The call of a read or an assign may have "final":true: see history.Input.Final.
 //
@@ -111,10 +111,10 @@
 // separated by spaces ("a b c"), a counter is a decimal number ("42"), and a
 // bank is all accounts that are not 0, sorted by name ("alice=3 bob=7").
 //
-// The layout is free: objects may span several lines, or be in one array, and comments and
-// trailing commas are allowed. Integers may be written as strings. An answer without found has
-// found its value, unless that is null. A field that an event does not use may be null, "", 0 or
-// false. Extra fields are ignored and named in a note.
+// The layout is free: objects may span several lines, or be in one array, and comments and trailing commas
+// are allowed. Integers may be written as strings. If an answer lacks the field found, found is true unless
+// the value is null. A field that an event does not use may be null, "", 0 or false. Extra fields are ignored
+// and named in a note.
 //
 // These are errors: an extra field that resembles a missing one, such as "Key" or "time"; a
 // repeated field; a return that repeats its call with other values; and an event longer than
@@ -129,10 +129,10 @@
 //	jepsen-json  the same in JSON, with strings for keywords, as elle-cli reads it
 //	jepsen-log   history.txt, jepsen.log, or the output on the console: 0 :invoke :write 1
 //
-// Prefer history.edn, because the logs have no times of events, no :final?, no :rebalance-log
-// and no :seek-to-beginning?, so that each :assign resets the positions of its client. In a log, lines other than the events of the
-// loggers jepsen.util and jepsen.print are ignored. In history.txt, so are the further lines of an
-// error, with a note, unless they begin with an integer and a type. The colors of a terminal are removed.
+// Prefer history.edn, because the logs have no times of events, no :final?, no :rebalance-log and no
+// :seek-to-beginning?. So in a log, each :assign resets its client's positions. Only events of the loggers
+// jepsen.util and jepsen.print are read. In history.txt, an error's continuation lines are ignored with a
+// note, unless they begin with an integer and a type. Terminal colors are removed.
 //
 // The events are of one of these workloads, which also gives the default model:
 //
@@ -150,14 +150,13 @@
 //	Kafka's logs  :send, :poll or :txn with steps [:send KEY VALUE] and [:poll];
 //	              :assign, :subscribe, :crash
 //
-// The model says whether an :add is of a counter or of a set. Without one, the answers of reads do.
+// The model says whether an :add is of a counter or of a set. Without a model, the reads decide.
 //
-// If there are many objects, a value [KEY VALUE] belongs to the one named KEY. The pairs that are
-// added to a set or queue are its elements instead if it is read without a key. Values are kept as
-// written: 1 and "1" differ, but the order in maps and sets has no meaning. The value of a call
-// to read is ignored. A read of nil has found nothing, unless nil is written to that register or a
-// :cas expects it. Then nil is a value, and the history begins with a write of it by client -1. A
-// transaction cannot write nil.
+// If there are many objects, a value [KEY VALUE] belongs to the one named KEY. But if a set or queue is read
+// without a key, such pairs are its elements. Values are kept as written: 1 and "1" differ, but the order in
+// maps and sets has no meaning. The value in a read's call is ignored. A read of nil has found nothing,
+// unless nil is written to that register or a :cas expects it. Then nil is a value, and the history begins
+// with a write of it by client -1. A transaction cannot write nil.
 //
 // Outcome :info is read as Unknown, and :fail as Failed. In old logs, whose lines begin with
 // "INFO jepsen.util -", :fail of a :cas with its two values and no error means that another value was
@@ -166,21 +165,22 @@
 // The process of a client is a number. Events of :nemesis and other keywords are ignored, with a note
 // unless they are faults of the nemesis. If no event has a process, calls and returns must alternate.
 //
-// The order of lines is the order of events. Times that are missing are 0. Times may go back, as
-// Jepsen's do a little. Then a verdict must hold for both orders. There is a note if the time of a process goes back, or
-// if times and lines put two operations in opposite orders.
+// The order of lines is the order of events. Missing times are 0. If times decrease, as Jepsen's do a little,
+// the history is also checked in the order of its times. It is an error if one order holds and the other is
+// violated. A note says if a process's time decreases, or if times and lines put two operations in opposite
+// orders.
 //
-// With the following, the history may differ from what the file means. A note names the
-// first line of each kind, and the verdict of "seedbed check" is unknown:
+// In these cases, Seedbed may have misread the file. A note names the first line of each case, and the
+// verdict of "seedbed check" is unknown:
 //
-//   - A process that is a keyword operates on the data, in an event other than an :info. If it only
-//     reads, a violation still counts. For the nemesis this is about changes of registers, locks and
-//     transactions, since faults may have names such as :crash and :add.
+//   - A process named by a keyword accesses data, in an event other than an :info. If it only
+//     reads, a violation still counts. For the nemesis, only changes of registers, locks and transactions
+//     count, since faults may have names such as :crash and :add.
 //   - An answer has no :value, but a key such as :result or :val.
 //   - Operations have different values for :key, which only Porcupine's logs use.
-//   - The :index of an event without a time goes back.
+//   - The :index of an event without a time decreases.
 //   - A log has operations of another logger, or a line that looks like a damaged operation.
-//   - A :rebalance-log is malformed, or the steps in the :info or :fail of an operation on logs are. A
+//   - A :rebalance-log is malformed, or a Kafka operation's :info or :fail has malformed steps. A
 //     violation still counts.
 //
 // Porcupine's key-value logs (porcupine-kv) have the functions :get, :put and :append, and a :key.
