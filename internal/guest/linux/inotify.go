@@ -41,8 +41,8 @@ const (
 var _ = register(table{
 	"inotify_init":  full(func(k *Kernel, _ *Call) (uintptr, syscall.Errno) { return k.inotifyInit(0) }),
 	"inotify_init1": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) { return k.inotifyInit(c.Int(0)) }),
-	"inotify_add_watch": partly((*Kernel).addFileWatch, "A file with several names is reported to the directory of "+
-		"its latest one. Devices and generated files, such as those in `/proc`, have no events of their use."),
+	"inotify_add_watch": partly((*Kernel).addFileWatch, "A file with several names is reported in the directory of "+
+		"its latest name. Using a device or a generated file, as in `/proc`, causes no event."),
 	"inotify_rm_watch": full((*Kernel).removeFileWatch),
 })
 

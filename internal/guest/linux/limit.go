@@ -27,7 +27,7 @@ func defaultLimits() (l limits) {
 }
 
 const enforcedLimits = "Only `RLIMIT_NOFILE`, `RLIMIT_NICE` and `RLIMIT_FSIZE` are ever reached, the last without " +
-	"`SIGXFSZ`. A call that blocks does not reserve its descriptor, so that may get a number above the limit."
+	"`SIGXFSZ`. A blocking call reserves no descriptor, so it may return one above the limit."
 
 var _ = register(table{
 	"getrlimit": full(func(k *Kernel, c *Call) (uintptr, syscall.Errno) {

@@ -95,7 +95,7 @@ var _ = register(table{
 	"rt_sigaction": partly((*Kernel).sigaction,
 		"A handler other than `SIG_DFL`, `SIG_IGN` and that of the Go runtime fails with `EINVAL`."),
 	"rt_sigtimedwait": partly((*Kernel).sigwait,
-		"It is there for package os/signal. A timeout other than 0 or a place for details fails with `EINVAL`."),
+		"It serves package os/signal. A nonzero timeout or a `siginfo` pointer fails with `EINVAL`."),
 })
 
 // Signal sends a signal, from 1 to [LastSignal], to the process. Its handler runs in [Kernel.HandleSignals].

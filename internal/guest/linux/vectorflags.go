@@ -4,7 +4,7 @@ package linux
 
 import "syscall"
 
-const vectorFlagsNote = "Every flag fails with `EOPNOTSUPP`, as one does that the kernel does not know."
+const vectorFlagsNote = "Every flag fails with `EOPNOTSUPP`, as unknown flags do on Linux."
 
 var _ = register(table{
 	"preadv2":  partly(withoutFlags(syscall.SYS_READV, syscall.SYS_PREADV), vectorFlagsNote),
