@@ -177,7 +177,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			a.printer().Violations(j.Violations)
 			if j.Verdict == checkers.Violated && len(settings.Initial) == 0 && settings.Total == nil {
-				fmt.Fprintln(a.out, "\nThe check assumes that all is empty at the beginning. If it was not, see --initial.")
+				fmt.Fprintln(a.out, "\nThe check assumes that the store was empty when the history began. If it was not, see --initial.")
 			}
 			a.printer().Block(figures(j))
 			files := outputs.lines()

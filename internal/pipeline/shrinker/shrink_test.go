@@ -389,6 +389,18 @@ func TestShrinkMovesFaultsInTime(t *testing.T) {
 	}
 }
 
+// A report does not list the entries that only say when clients send.
+func TestPaceOfClientsIsNotCountedAsAFault(t *testing.T) {
+	config := runner.Config{Plan: faults.Plan{
+		{Fault: faults.Steady{}},
+		{At: 100 * time.Millisecond, For: 50 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},
+	}}
+	s := shrunk(t, shrinker.Shrink{Scenario: brittle(), Runs: 1}, config)
+	if len(s.Result.Plan) != 2 || s.After.Faults != 1 {
+		t.Errorf("got %v, want one fault for the plan\n%v", s.After, s.Result.Plan)
+	}
+}
+
 // Each operation fails unless its choice is benign, so the smallest run that misses the objective barely misses it.
 func TestShrinkKeepsAnOverloadSevere(t *testing.T) {
 	s := runner.New("overload", func(w *sim.World) runner.Setup {

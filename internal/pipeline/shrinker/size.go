@@ -5,7 +5,7 @@ import "seedbed.example/internal/base/prose"
 // A Size is the size of a run for a person who wants to understand it.
 type Size struct {
 	Nodes      int `json:"nodes"`      // servers
-	Faults     int `json:"faults"`     // entries of the plan
+	Faults     int `json:"faults"`     // entries of the plan; a result does not count those that only pace clients
 	Operations int `json:"operations"` // of clients
 	Choices    int `json:"choices"`    // choices with another than the benign answer
 }

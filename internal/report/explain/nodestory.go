@@ -221,7 +221,7 @@ func (n *nodeRun) legend(printed []*steps.Step) string {
 	}
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return slices.ContainsFunc(s.Events(sim.SendEvent), isUnmarked) }) {
 		sentences = append(sentences, "Some messages below never arrive. "+
-			"They are marked (lost) or (delayed) only if the failure needs that.")
+			"Only a loss or delay that the failure needs is marked (lost) or (delayed).")
 	}
 	if slices.ContainsFunc(printed, func(s *steps.Step) bool { return s.Printed != "" }) {
 		sentences = append(sentences, printedSign+"begins a line that the node prints.")
