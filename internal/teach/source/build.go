@@ -4,7 +4,6 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"seedbed.example/internal/base/module"
@@ -60,19 +59,6 @@ func (p *Program) Close() {
 	if p.temporary {
 		os.RemoveAll(p.Dir)
 	}
-}
-
-// BuildOther writes another main package of the program's module into a file, for this computer.
-func (p *Program) BuildOther(ctx context.Context, pkg, file string) error {
-	args := []string{"build", "-o", file}
-	if module.Main(module.Info()).Commit == "" { // go run records no commit, and both are to name the same version
-		args = append(args, "-buildvcs=false")
-	}
-	if p.temporary {
-		args = append(args, "-mod=mod") // that package may import other modules
-	}
-	_, err := p.compiler(ctx).With("GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH).Output(ctx, append(args, pkg)...)
-	return err
 }
 
 // Build writes the program for a system into a file.
