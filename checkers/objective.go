@@ -51,7 +51,8 @@ func Objectives(h *history.History, objectives ...Objective) (found []Violation)
 			}
 		}
 		if tooMany := all - good - o.mayBeBad(all); tooMany > 0 {
-			found = append(found, Violation{Checker: "objectives", Excess: tooMany * 1000 / all, Message: fmt.Sprintf(
+			excess := max(tooMany*1000/all, 1) // 0 would say that the violation is no matter of degree
+			found = append(found, Violation{Checker: "objectives", Excess: excess, Message: fmt.Sprintf(
 				"%d of %d operations were answered within %v, %s; want %s", good, all, o.Within, percent(good*1000/all), percent(o.PerMille))})
 		}
 	}

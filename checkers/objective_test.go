@@ -45,3 +45,17 @@ func TestObjectives(t *testing.T) {
 		}
 	}
 }
+
+// Without an excess, the failure would be shrunk to a list of lost messages, with which any system misses an objective.
+func TestObjectiveThatIsBarelyMissedHasAnExcess(t *testing.T) {
+	var h history.History
+	for i := range 5000 {
+		at := time.Duration(i) * time.Second
+		h.Return(h.Invoke(1, at, "page"), at, history.OK, nil)
+	}
+	h.Invoke(1, 5000*time.Second, "page") // never answered
+	found := checkers.Objectives(&h, checkers.Objective{PerMille: 1000, Within: time.Second})
+	if len(found) != 1 || found[0].Excess != 1 {
+		t.Errorf("got %+v, want one violation with the excess 1", found)
+	}
+}
