@@ -114,7 +114,7 @@ func TestPageWorksByKeyboard(t *testing.T) {
 
 	tab.value("all('[data-node]')[0].focus()")
 	tab.keys(kb.Enter)
-	tab.shows(".sheet:popover-open", "node 1 at", "incarnation 1")
+	tab.shows(".sheet:popover-open", "node 1 at", "quorums read 2")
 	tab.keys(kb.Escape)
 	tab.holds("document.activeElement.dataset.node === '1'")
 }
