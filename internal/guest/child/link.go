@@ -10,7 +10,7 @@ import (
 
 // The records of the child, with what follows their kind. A record is a list of words. Bytes come after their length,
 // and are padded to whole words. A stack is a function, a file and a line for each frame, and then an empty name.
-// child_link.go.txt of package overlay and stub/link.h of package native have the same constants.
+// seedbed_child_link.go.txt of package overlay and stub/link.h of package native have the same constants.
 const (
 	upCall        = 1 + iota // its number or 0, the promised result, 8 words of the call, attached memory, 0
 	upWatch                  // the number of a call or 0, a descriptor

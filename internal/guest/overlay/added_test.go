@@ -1,13 +1,9 @@
 package overlay
 
 import (
-	"bytes"
 	"fmt"
 	"go/format"
-	"io/fs"
-	"maps"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,26 +11,19 @@ import (
 )
 
 // The added files do not end in .go, since they compile only inside the Go distribution. So gofmt does not find them.
-func TestAddedFilesAreFormattedAndUsed(t *testing.T) {
-	files, err := fs.Glob(added, "added/*")
+func TestAddedFilesAreFormatted(t *testing.T) {
+	files, err := addedFiles()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if used := slices.Sorted(maps.Values(addedFiles)); !slices.Equal(files, used) {
-		t.Errorf("the directory has\n%v\nbut addedFiles names\n%v", files, used)
-	}
-	for _, file := range files {
-		if strings.HasSuffix(file, ".s.txt") {
+	for name, text := range files {
+		if strings.HasSuffix(name, ".s") {
 			continue // assembly
 		}
-		text, err := added.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if formatted, err := format.Source(text); err != nil {
-			t.Errorf("%s: %v", file, err)
-		} else if !bytes.Equal(text, formatted) {
-			t.Errorf("%s is not formatted: run gofmt -w on it", file)
+		if formatted, err := format.Source([]byte(text)); err != nil {
+			t.Errorf("added/%s.txt: %v", name, err)
+		} else if text != string(formatted) {
+			t.Errorf("added/%s.txt is not formatted: run gofmt -w on it", name)
 		}
 	}
 }
@@ -44,13 +33,13 @@ func TestPageHasTheSize(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	texts, err := addedFiles()
+	if err != nil {
+		t.Fatal(err)
+	}
 	lines := 0
-	for _, file := range addedFiles {
-		text, err := added.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		lines += bytes.Count(text, []byte("\n"))
+	for _, text := range texts {
+		lines += strings.Count(text, "\n")
 	}
 	for minor := oldest; minor <= newest; minor++ {
 		needed, files := 0, make(map[string]bool)
@@ -61,7 +50,7 @@ func TestPageHasTheSize(t *testing.T) {
 			}
 		}
 		row := fmt.Sprintf("| 1.%d | %d | %d | %d | %s |",
-			minor, needed, len(files), len(addedFiles), humanize.Comma(int64(lines)))
+			minor, needed, len(files), len(texts), humanize.Comma(int64(lines)))
 		if !strings.Contains(string(page), row) {
 			t.Errorf("docs/maintainers/overlay.md lacks the row\n%s", row)
 		}

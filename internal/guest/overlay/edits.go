@@ -42,7 +42,7 @@ func onMachine(file, signature, statement string) edit {
 	return edit{file: file, anchor: " " + signature + " {\n", after: "	if sbInMachine() {\n		" + statement + "\n	}\n"}
 }
 
-// asOutput returns the edit with which a function counts as output of a kind: see output.go.txt.
+// asOutput returns the edit with which a function counts as output of a kind: see seedbed_output.go.txt.
 func asOutput(file, signature, kind string) edit {
 	return edit{file: file, anchor: " " + signature + " {\n", after: outputOf(kind)}
 }
@@ -485,7 +485,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "os/file_unix.go", anchor: "		sigpipe()\n", instead: "		seedbedSigpipe()\n"},
 	{file: "runtime/cgocall.go", anchor: "func cgocall(fn, arg unsafe.Pointer) int32 {\n", after: "	sbCallsC()\n"},
 
-	// The system calls of a thread trap while it is in C code, but not while that calls back into Go: see cgo.go.txt.
+	// The system calls of a thread trap while it is in C code, but not while that calls back into Go: see seedbed_cgo.go.txt.
 	{file: "runtime/runtime2.go", anchor: "// m is executing a cgo call\n", after: "	sbTraps, sbDispatches bool\n"},
 	{file: "runtime/cgocall.go", anchor: "	mp := getg().m\n	mp.ncgocall++\n", before: "	traps := sbWillEnterC()\n"},
 	{file: "runtime/cgocall.go", anchor: "	errno := asmcgocall(fn, arg)\n", before: "	mp.sbTraps = traps\n", after: "	mp.sbTraps = false\n"},
