@@ -3,10 +3,10 @@ package models
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/anishathalye/porcupine"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/sim/history"
 )
 
@@ -146,9 +146,5 @@ func (m Model) Accepts(h *history.History) error {
 }
 
 func (m Model) supported() string {
-	var names []string
-	for _, f := range m.functions {
-		names = append(names, f.String())
-	}
-	return strings.Join(names, ", ")
+	return prose.Join(m.functions, ", ")
 }

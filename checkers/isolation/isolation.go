@@ -3,9 +3,9 @@ package isolation
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/checklog"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
@@ -185,24 +185,16 @@ func (r *Result) String() string {
 		}
 	}
 	text := "no isolation level holds"
-	if strongest := names(r.Strongest()); strongest != "" {
+	if strongest := prose.Join(r.Strongest(), " and "); strongest != "" {
 		text = strongest + " holds"
 	} else if len(unknown) > 0 {
 		text = "no isolation level is known to hold"
 	}
 	if len(unknown) > 0 {
-		text += "; unknown: " + names(unknown)
+		text += "; unknown: " + prose.Join(unknown, " and ")
 	}
 	if r.unclear != "" {
 		text += " (" + r.unclear + ")"
 	}
 	return text
-}
-
-func names(levels []Level) string {
-	var all []string
-	for _, l := range levels {
-		all = append(all, l.String())
-	}
-	return strings.Join(all, " and ")
 }

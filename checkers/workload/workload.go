@@ -14,10 +14,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/checklog"
 	"seedbed.example/sim/history"
 )
@@ -99,7 +99,7 @@ func (c *check) partition(h *history.History, functions []history.Function) (key
 		case !ok:
 			c.refuse(op, fmt.Errorf("the input is a %T, want a history.Input", op.Input))
 		case !slices.Contains(functions, in.F):
-			c.refuse(op, fmt.Errorf("the model %s supports only %s", c.checker, names(functions)))
+			c.refuse(op, fmt.Errorf("the model %s supports only %s", c.checker, prose.Join(functions, ", ")))
 		case op.Outcome == history.OK && !answered:
 			c.refuse(op, fmt.Errorf("the output is a %T, want a history.Output", op.Output))
 		}
@@ -110,12 +110,4 @@ func (c *check) partition(h *history.History, functions []history.Function) (key
 		keys[at] = append(keys[at], op)
 	}
 	return keys
-}
-
-func names(functions []history.Function) string {
-	var all []string
-	for _, f := range functions {
-		all = append(all, f.String())
-	}
-	return strings.Join(all, ", ")
 }

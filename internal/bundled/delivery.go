@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/bundled/cluster"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/delivery"
@@ -16,10 +17,7 @@ var guarantees = []delivery.Guarantee{delivery.EffectivelyOnce, delivery.AtLeast
 
 // Delivery returns the scenario of producers and consumers with a message broker in between.
 func Delivery() *runner.Scenario {
-	var names []string
-	for _, g := range guarantees {
-		names = append(names, g.String())
-	}
+	names := prose.Texts(guarantees)
 	return cluster.General(&runner.Scenario{
 		ID:       "delivery",
 		Summary:  "a message broker with partitions, consumer groups and offsets: records take effect as often as promised, and in order",

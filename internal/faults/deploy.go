@@ -2,9 +2,9 @@ package faults
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
@@ -43,11 +43,7 @@ func (f Upgrade) String() string  { return f.describe("upgrade") }
 func (f Rollback) String() string { return Upgrade(f).describe("roll back") }
 
 func (f Upgrade) describe(verb string) string {
-	var order []string
-	for _, node := range f.Nodes {
-		order = append(order, node.String())
-	}
-	text := fmt.Sprintf("%s node %s to version %d", verb, strings.Join(order, ", then node "), f.Version)
+	text := fmt.Sprintf("%s node %s to version %d", verb, prose.Join(f.Nodes, ", then node "), f.Version)
 	if len(f.Nodes) > 1 {
 		text += fmt.Sprintf(", %v apart", f.Every)
 	}

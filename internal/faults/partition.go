@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
@@ -68,23 +69,15 @@ func (f Ring) String() string {
 
 // group returns a group of nodes: "{1,2}".
 func group(nodes []sim.NodeID) string {
-	return "{" + strings.ReplaceAll(list(nodes), ", ", ",") + "}"
+	return "{" + prose.Join(nodes, ",") + "}"
 }
 
 // nodes returns nodes as part of a sentence: "node 1", "nodes 1, 2".
 func nodes(nodes []sim.NodeID) string {
 	if len(nodes) == 1 {
-		return "node " + list(nodes)
+		return "node " + prose.Join(nodes, ", ")
 	}
-	return "nodes " + list(nodes)
-}
-
-func list(nodes []sim.NodeID) string {
-	names := make([]string, len(nodes))
-	for i, n := range nodes {
-		names[i] = n.String()
-	}
-	return strings.Join(names, ", ")
+	return "nodes " + prose.Join(nodes, ", ")
 }
 
 func (f Partition) inject(in *Injector) func() {

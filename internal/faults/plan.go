@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/sim"
 )
@@ -44,11 +44,7 @@ func (e Entry) String() string {
 
 // String returns the plan with one entry per line.
 func (p Plan) String() string {
-	lines := make([]string, len(p))
-	for i, e := range p {
-		lines[i] = e.String()
-	}
-	return strings.Join(lines, "\n")
+	return prose.Join(p, "\n")
 }
 
 // Check returns an error if an entry of the plan is impossible in a cluster of

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/record/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -107,10 +108,7 @@ func (m Move) String() string {
 }
 
 func (m *Copy) String() string {
-	var records []string
-	for _, r := range m.Records {
-		records = append(records, r.String())
-	}
+	records := prose.Texts(m.Records)
 	if len(records) == 0 {
 		records = []string{"no keys"}
 	}

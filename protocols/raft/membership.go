@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
@@ -33,11 +33,7 @@ func (c Configuration) String() string {
 }
 
 func set(ids []sim.NodeID) string {
-	names := make([]string, len(ids))
-	for i, id := range ids {
-		names[i] = id.String()
-	}
-	return "{" + strings.Join(names, " ") + "}"
+	return "{" + prose.Join(ids, " ") + "}"
 }
 
 func (c Configuration) isJoint() bool { return len(c.Outgoing) > 0 }

@@ -98,6 +98,20 @@ func List(what string, items []string) string {
 	return text
 }
 
+// Texts returns what the method String returns for each item.
+func Texts[T fmt.Stringer](items []T) []string {
+	texts := make([]string, len(items))
+	for i, item := range items {
+		texts[i] = item.String()
+	}
+	return texts
+}
+
+// Join is [strings.Join] for items that have a method String.
+func Join[T fmt.Stringer](items []T, separator string) string {
+	return strings.Join(Texts(items), separator)
+}
+
 // Ordinal returns 1st, 2nd, 3rd, 4th.
 func Ordinal(n int) string {
 	ending := "th"

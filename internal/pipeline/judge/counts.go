@@ -51,12 +51,8 @@ func (c Counts) Lines() (lines []string) {
 	if len(never) > 0 {
 		lines = append(lines, "faults that this Setup never injects: "+strings.Join(never, ", ")+". See Setup.With, Without and Faults")
 	}
-	var slow []string
-	for _, run := range c.Slow {
-		slow = append(slow, run.String())
-	}
-	if len(slow) > 0 {
-		lines = append(lines, "far longer than the other runs: "+strings.Join(slow, ", "))
+	if len(c.Slow) > 0 {
+		lines = append(lines, "far longer than the other runs: "+prose.Join(c.Slow, ", "))
 	}
 	return lines
 }

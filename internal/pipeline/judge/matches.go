@@ -24,15 +24,15 @@ func matchesOf(r *runner.Result) (m Matches) {
 	if len(r.Config.Plan) == 0 {
 		return m
 	}
-	missed := setOf(runspec.Texts(r.NotInjected()))
-	for _, entry := range runspec.Texts(r.Plan) {
+	missed := setOf(prose.Texts(r.NotInjected()))
+	for _, entry := range prose.Texts(r.Plan) {
 		if !missed[entry] {
 			m.Entries = append(m.Entries, entry)
 		}
 	}
 	matched := setOf(m.Entries)
 	// The run has a plan in which partitions name all nodes, and a hunt knows the one that it gave.
-	for i, entry := range runspec.Texts(faults.WithAllNodes(r.Config.Plan, r.Servers)) {
+	for i, entry := range prose.Texts(faults.WithAllNodes(r.Config.Plan, r.Servers)) {
 		if matched[entry] {
 			m.Entries = append(m.Entries, r.Config.Plan[i].String())
 		}

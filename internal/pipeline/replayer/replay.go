@@ -162,7 +162,7 @@ func (r savedRun) drawsItsPlan(ctx context.Context, s *runner.Scenario) bool {
 	config := r.Config()
 	config.Plan = nil
 	drawn, err := executor.Run(ctx, s, config)
-	return err == nil && slices.Equal(runspec.Texts(drawn.Plan), runspec.Texts(r.Plan))
+	return err == nil && slices.Equal(prose.Texts(drawn.Plan), prose.Texts(r.Plan))
 }
 
 // looksUnshrunk reports whether the run is as a search has found it, although its seed may give another plan today.
@@ -180,7 +180,7 @@ func lacksNames(e faults.Entry) bool {
 // whyStale returns why a replay that holds has not tested what the repro describes, or "". The run has missed
 // these faults, and made these choices.
 func (r savedRun) whyStale(replay *Replay, missed faults.Plan, made []choicelog.Decision) string {
-	details := prose.List("not injected: ", runspec.Texts(missed)) + prose.List("not used: ", lostChoices(replay.Result, made))
+	details := prose.List("not injected: ", prose.Texts(missed)) + prose.List("not used: ", lostChoices(replay.Result, made))
 	switch {
 	case r.Violation != nil && r.Mistake != "":
 		return fmt.Sprintf("the bug %s is still injected, but the saved run no longer triggers it", r.Mistake) + details

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/choicelog"
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/host"
 	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch"
 	"seedbed.example/sim"
@@ -88,7 +88,7 @@ func (s *survey) run(ctx context.Context, config runner.Config) (*runner.Result,
 			s.note(d.Domain, d.Subject)
 		}
 	}
-	missed := runspec.Texts(r.NotInjected())
+	missed := prose.Texts(r.NotInjected())
 	for _, e := range r.Plan {
 		if !slices.Contains(missed, e.String()) {
 			s.injected[faults.KindOf(e.Fault)] = true

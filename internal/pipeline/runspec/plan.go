@@ -9,15 +9,6 @@ import (
 	"seedbed.example/sim"
 )
 
-// Texts returns the entries of a plan as text, by which they can be compared.
-func Texts(plan faults.Plan) []string {
-	all := make([]string, len(plan))
-	for i, e := range plan {
-		all[i] = e.String()
-	}
-	return all
-}
-
 // MessageTypes returns a copy of the types of messages that a fault names.
 func MessageTypes(f faults.Fault) []string {
 	if p, ok := f.(faults.Point); ok && p.Sends != "" {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/diagnosis"
@@ -85,7 +86,7 @@ func newReport(h Hunt) *Report {
 	return &Report{
 		Scenario: h.Scenario.ID, Mistake: h.Config.Mistake, From: h.From, Wanted: h.Seeds, Strategy: h.Strategy,
 		Tally:  judge.Tally{Injected: make(map[string]int), Missed: make(map[string]int)},
-		ignore: h.Ignore, plan: h.Config.Plan, entries: runspec.Texts(h.Config.Plan), period: period{began: time.Now()},
+		ignore: h.Ignore, plan: h.Config.Plan, entries: prose.Texts(h.Config.Plan), period: period{began: time.Now()},
 		general: h.Scenario.General(),
 	}
 }

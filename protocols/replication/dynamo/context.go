@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/record/sketch"
@@ -78,11 +77,7 @@ func (d Dot) String() string { return fmt.Sprintf("%v:%d", d.Node, d.Count) }
 
 // String returns a text such as "[1:3 2:5]".
 func (c Clock) String() string {
-	texts := make([]string, len(c))
-	for i, d := range c {
-		texts[i] = d.String()
-	}
-	return "[" + strings.Join(texts, " ") + "]"
+	return "[" + prose.Join(c, " ") + "]"
 }
 
 // describe returns a text such as "3 writes of node 1 and 5 of node 2".

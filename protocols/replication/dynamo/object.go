@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/record/sketch"
 )
 
@@ -108,11 +108,7 @@ func (o Object) String() string {
 	if len(o.Versions) == 0 {
 		return "nothing"
 	}
-	texts := make([]string, len(o.Versions))
-	for i, v := range o.Versions {
-		texts[i] = v.String()
-	}
-	return fmt.Sprintf("%s, seen %v", strings.Join(texts, " | "), o.Context.Clock)
+	return fmt.Sprintf("%s, seen %v", prose.Join(o.Versions, " | "), o.Context.Clock)
 }
 
 // String returns the value and the dot.
