@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
+	"strconv"
 	"time"
 
 	"github.com/anishathalye/porcupine"
@@ -169,16 +169,9 @@ func (r LinearizabilityResult) String() string {
 
 func quoted(keys []string) string {
 	const shown = 10
-	var b strings.Builder
+	texts := make([]string, len(keys))
 	for i, key := range keys {
-		if i == shown {
-			fmt.Fprintf(&b, " and %d more", len(keys)-shown)
-			break
-		}
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		fmt.Fprintf(&b, "%q", key)
+		texts[i] = strconv.Quote(key)
 	}
-	return b.String()
+	return prose.FirstFew(texts, shown)
 }

@@ -112,6 +112,14 @@ func Join[T fmt.Stringer](items []T, separator string) string {
 	return strings.Join(Texts(items), separator)
 }
 
+// FirstFew joins the first items and counts the others: "a, b and 3 more".
+func FirstFew(items []string, most int) string {
+	if len(items) <= most {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:most], ", "), len(items)-most)
+}
+
 // Ordinal returns 1st, 2nd, 3rd, 4th.
 func Ordinal(n int) string {
 	ending := "th"

@@ -2,10 +2,10 @@ package judge
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/watch/evidence"
 )
 
@@ -53,7 +53,8 @@ func (f *Facts) Unused() []string {
 
 	var subjects []string
 	for _, field := range fields {
-		subjects = append(subjects, strings.TrimSpace(string(field)+" "+abridged(names[field])))
+		const mostNames = 8 // code may make up any number of names for its alternatives
+		subjects = append(subjects, strings.TrimSpace(string(field)+" "+prose.FirstFew(names[field], mostNames)))
 	}
 
 	// No single run is expected to use everything, so it needs no advice. Who runs a bundled scenario has requested nothing.
@@ -70,13 +71,4 @@ func (f *Facts) Unused() []string {
 		lines = append(lines, subjects[i]+", "+advice)
 	}
 	return lines
-}
-
-// abridged lists some names. Code may make up any number of them for its alternatives.
-func abridged(names []string) string {
-	const most = 8
-	if len(names) <= most {
-		return strings.Join(names, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
 }

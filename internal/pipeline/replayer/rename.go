@@ -7,8 +7,8 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
@@ -123,15 +123,7 @@ func (r *renamer) describe() string {
 			parts = append(parts, fmt.Sprintf("%q for %q", text, old.text))
 		}
 	}
-	return firstFew(parts)
-}
-
-func firstFew(items []string) string {
-	const most = 3
-	if len(items) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(items[:most], ", "), len(items)-most)
-	}
-	return strings.Join(items, ", ")
+	return prose.FirstFew(parts, 3)
 }
 
 // fatal returns the error of a varied run if it ends the search. Any other one says that this variation does not fit the

@@ -1,9 +1,9 @@
 package doctor
 
 import (
-	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/host"
 	"seedbed.example/sim"
 )
@@ -20,10 +20,7 @@ func onMachines(found diagnosis, d *Difference, changed []string, names map[sim.
 	}
 	vague := !found.sure && found.cause != Address && found.cause != KeptState
 	if len(changed) > 0 && (vague || found.cause == KeptState || found.cause == Goroutines) {
-		list := strings.Join(changed[:min(len(changed), most)], ", ")
-		if len(changed) > most {
-			list += fmt.Sprintf(" and %d more", len(changed)-most)
-		}
+		list := prose.FirstFew(changed, most)
 		return diagnosis{KeptState, found.cause == KeptState && found.sure, "Machines start with the package " +
 			"variables of the test, and the test or one of its goroutines changes these between runs: " + list + "."}
 	}
