@@ -22,9 +22,7 @@ func (l *Log) SnapshotAt(index uint64, data []byte) *Snapshot {
 	return &Snapshot{Position{term, index}, digest, data}
 }
 
-// Encode returns the encoding that [decodeSnapshot] decodes.
-func (s *Snapshot) Encode() []byte { return s.encode(nil) }
-
+// encode appends the encoding that [decodeSnapshot] decodes.
 func (s *Snapshot) encode(b []byte) []byte {
 	return encoding.AppendBytes(encoding.AppendUvarint(b, s.Index, s.Term, s.Digest), s.Data)
 }

@@ -211,7 +211,7 @@ func TestOpenRejectsLogWithoutSnapshot(t *testing.T) {
 		if snapshot == nil {
 			must(t, disk.Remove(SnapshotName))
 		} else {
-			must(t, wal.Save(disk, SnapshotName, snapshot.Encode()))
+			must(t, wal.Save(disk, SnapshotName, snapshot.encode(nil)))
 		}
 		if _, err := Open(disk, nil); err == nil {
 			t.Errorf("opened a log that starts after 3, with the snapshot %v", snapshot)
@@ -276,7 +276,7 @@ func TestEntriesAndSnapshotsAreDecodedAsEncoded(t *testing.T) {
 			t.Fatalf("entry, %v (-want +got):\n%s", r.End(), diff)
 		}
 		s := &Snapshot{Position{rapid.Uint64().Draw(t, "term"), rapid.Uint64().Draw(t, "index")}, rapid.Uint64().Draw(t, "digest"), rapid.SliceOf(rapid.Byte()).Draw(t, "data")}
-		read, err := decodeSnapshot(s.Encode())
+		read, err := decodeSnapshot(s.encode(nil))
 		if diff := cmp.Diff(s, read, cmpopts.EquateEmpty()); diff != "" || err != nil {
 			t.Fatalf("snapshot, %v (-want +got):\n%s", err, diff)
 		}
@@ -307,13 +307,13 @@ func FuzzRecord(f *testing.F) {
 }
 
 func FuzzDecodeSnapshot(f *testing.F) {
-	f.Add((&Snapshot{Position{2, 5}, 7, []byte("state")}).Encode())
+	f.Add((&Snapshot{Position{2, 5}, 7, []byte("state")}).encode(nil))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		s, err := decodeSnapshot(data)
 		if err != nil {
 			return
 		}
-		if again, err := decodeSnapshot(s.Encode()); err != nil || cmp.Diff(s, again) != "" {
+		if again, err := decodeSnapshot(s.encode(nil)); err != nil || cmp.Diff(s, again) != "" {
 			t.Errorf("decoded %v, and of that %v, %v", s, again, err)
 		}
 	})
