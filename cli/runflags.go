@@ -58,7 +58,7 @@ func (r *request) resolve(a *app, id string) (*runner.Scenario, runner.Config, e
 		return nil, config, err
 	}
 	config.Mixed = true
-	config.Plan, _ = store.TranslatePlan(scenario.ID, config.Plan)
+	config.Plan = store.TranslatePlan(scenario.ID, config.Plan)
 	if config.Mistake, err = r.mistake(all, scenario); err != nil {
 		return nil, config, err
 	}

@@ -139,13 +139,13 @@ func (l *Log) Taken() []steplist.Taken {
 	return l.taken
 }
 
-// ListEnd reports whether the run has followed a list of steps, and returns the last event of the trace in that part. L may
-// be nil.
-func (l *Log) ListEnd() (event uint64, listed bool) {
+// ListEnd returns the last event of the trace in the part of the run that has followed a list of steps, or 0 if it has
+// followed none. L may be nil.
+func (l *Log) ListEnd() uint64 {
 	if l == nil || l.list.Observe {
-		return 0, false
+		return 0
 	}
-	return l.endEvent, true
+	return l.endEvent
 }
 
 // begin notes a step whose event has just been counted and traced.

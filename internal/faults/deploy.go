@@ -78,17 +78,17 @@ func (f Upgrade) inject(in *Injector) func() {
 }
 
 // rollout returns the fields of an [Upgrade] or a [Rollback].
-func rollout(f Fault) (fields Upgrade, ok bool) {
+func rollout(f Fault) Upgrade {
 	if back, ok := f.(Rollback); ok {
-		return Upgrade(back), true
+		return Upgrade(back)
 	}
-	fields, ok = f.(Upgrade)
-	return fields, ok
+	fields, _ := f.(Upgrade)
+	return fields
 }
 
 // turns returns the stops of which an upgrade or a rollback consists. It returns nil for other entries.
 func (e Entry) turns() (stops Plan) {
-	f, _ := rollout(e.Fault)
+	f := rollout(e.Fault)
 	for i, node := range f.Nodes {
 		if after := time.Duration(i) * time.Duration(f.Every); e.For == 0 || after < e.For {
 			stops = append(stops, Entry{e.At + after, max(time.Duration(f.Down), 1), Stop{node, f.Grace}})
@@ -112,7 +112,7 @@ func (f Upgrade) check(Shape) error {
 
 // checkVersions returns an error if the entry gives a node a version that it does not have.
 func (e Entry) checkVersions(s Shape) error {
-	f, _ := rollout(e.Fault)
+	f := rollout(e.Fault)
 	for _, node := range f.Nodes {
 		switch have := s.versions(node); {
 		case s.Versions == nil || f.Version < have:

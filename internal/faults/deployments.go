@@ -123,7 +123,7 @@ func (d *draw) shuffled(nodes []sim.NodeID) []sim.NodeID {
 func (p Plan) withoutLeaps() Plan {
 	versions := make(map[sim.NodeID]int)
 	return slices.DeleteFunc(p, func(e Entry) bool {
-		f, _ := rollout(e.Fault)
+		f := rollout(e.Fault)
 		from := f.Version - 1
 		if _, back := e.Fault.(Rollback); back {
 			from = f.Version + 1
@@ -142,7 +142,7 @@ func (p Plan) withoutLeaps() Plan {
 func (p Plan) skipsVersion() bool {
 	versions := make(map[sim.NodeID]int)
 	for _, e := range p {
-		f, _ := rollout(e.Fault)
+		f := rollout(e.Fault)
 		for _, node := range f.Nodes {
 			if max(f.Version-versions[node], versions[node]-f.Version) > 1 {
 				return true

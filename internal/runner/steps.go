@@ -94,12 +94,6 @@ func (r *Result) Freedoms() (free steplist.Freedoms, until time.Duration) {
 	return run.freedoms(), run.longestSpan(r.Plan)
 }
 
-// Bound returns how long the recovery of the run has waited for progress.
-func (r *Result) Bound() time.Duration {
-	run, _ := runOf(r.World)
-	return run.setup.Bound
-}
-
 // Pair says that a run which follows a list has the same failure as this one, which follows a plan.
 func (r *Result) Pair(listed *Result) { r.listed, listed.planned = listed, r }
 

@@ -150,17 +150,12 @@ func (c *raftCluster) drawMembership(draw *choice.Stream) *raft.ChangeMembership
 	return &raft.ChangeMembership{Voters: voters, Learners: learners}
 }
 
-// command sends m to random servers until the leader answers, and returns the last status.
-func (c *raftCluster) command(p *sim.Process, draw *choice.Stream, m sim.Message) raft.Status {
-	status := raft.NotLeader
+// command sends m to random servers until the leader answers.
+func (c *raftCluster) command(p *sim.Process, draw *choice.Stream, m sim.Message) {
 	for range c.nodes {
 		answer, err := p.Call(c.nodes[draw.N(uint64(len(c.nodes)))], m, 200*time.Millisecond)
-		if err != nil {
-			continue
-		}
-		if status = answer.(*raft.Reply).Status; status != raft.NotLeader {
-			return status
+		if err == nil && answer.(*raft.Reply).Status != raft.NotLeader {
+			return
 		}
 	}
-	return status
 }

@@ -94,7 +94,7 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 
 // renew looks for a failure near a saved run whose replay has held.
 func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Replay, error) {
-	translated, _ := r.Translate(replay.Result.UnusedOverrides())
+	translated := r.Translate(replay.Result.UnusedOverrides())
 	numberings := savedRun{translated}.renumberings(ctx, how, replay.Result.World)
 	today := numberings[0]
 	if !reflect.DeepEqual(today.Config(), r.Config()) || !reflect.DeepEqual(today.Listed, r.Listed) {

@@ -67,7 +67,7 @@ func readConfig(path string, now *sessionConfig) (*sessionConfig, error) {
 		return nil, fmt.Errorf(`%s: not the state of a hunt: want a field "seedbed-hunt" from 1 to %d`, path,
 			sessionVersion)
 	}
-	saved.Plan, _ = TranslatePlan(saved.Scenario, saved.Plan)
+	saved.Plan = TranslatePlan(saved.Scenario, saved.Plan)
 	saved.Mixed = now.Mixed // the hunt goes on with today's default profile
 	return &saved, compareSpecs(path, saved.HuntSpec, now.HuntSpec)
 }

@@ -23,34 +23,34 @@ var renamedPoints = map[string]map[string]string{
 	"primarybackup": {"view decided, before anybody is told": "view decided, before it is sent"},
 }
 
-// TranslatePlan returns a copy of a plan for a scenario with today's names of points, and whether it had others.
-func TranslatePlan(scenario string, plan faults.Plan) (translated faults.Plan, changed bool) {
-	translated = slices.Clone(plan)
+// TranslatePlan returns a copy of a plan for a scenario with today's names of points.
+func TranslatePlan(scenario string, plan faults.Plan) faults.Plan {
+	translated := slices.Clone(plan)
 	for i, e := range plan {
 		if p, ok := e.Fault.(faults.Point); ok && renamedPoints[scenario][p.Passes] != "" {
 			p.Passes = renamedPoints[scenario][p.Passes]
-			translated[i].Fault, changed = p, true
+			translated[i].Fault = p
 		}
 	}
-	return translated, changed
+	return translated
 }
 
 // Translate returns the repro with today's names of points, and with today's keys for those of the unused overrides
 // that have old ones.
-func (r *Repro) Translate(unused []choice.Override) (translated *Repro, changed bool) {
-	translated = new(*r)
+func (r *Repro) Translate(unused []choice.Override) *Repro {
+	translated := new(*r)
 	translated.Overrides = nil
-	translated.Plan, changed = TranslatePlan(r.Scenario, r.Plan)
+	translated.Plan = TranslatePlan(r.Scenario, r.Plan)
 	for _, o := range r.Overrides {
 		today := []choice.Override{o}
 		for _, translation := range translations[r.Scenario] {
 			if others := translation(o); others != nil && slices.Contains(unused, o) {
-				today, changed = others, true
+				today = others
 			}
 		}
 		translated.Overrides = append(translated.Overrides, today...)
 	}
-	return translated, changed
+	return translated
 }
 
 // perOperation translates the keys of a client that drew n numbers for each operation from one stream. Today each

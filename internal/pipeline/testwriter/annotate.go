@@ -15,7 +15,7 @@ import (
 func (t *transcript) annotate(run *runner.Result) {
 	log, messages := conduct.Of(run.World), explain.MessagesOf(run)
 	events := run.World.Trace().Events
-	end, _ := log.ListEnd()
+	end := log.ListEnd()
 	for _, step := range slices.Backward(log.Taken()) {
 		line, hasLine := t.lineOf[step.ID]
 		own := events[max(step.Event, 1)-1 : end]

@@ -48,7 +48,7 @@ func newNodeRun(r *run) *nodeRun {
 		end: uint64(len(r.events)), numbers: make(map[*steps.Step]int),
 		messages: MessagesOf(r.result), printer: new(sketch.Printer),
 	}
-	n.listEnd, _ = conduct.Of(w).ListEnd()
+	n.listEnd = conduct.Of(w).ListEnd()
 	if r.result.Config.Steps != nil {
 		n.account = *conduct.Of(w).Account()
 	}

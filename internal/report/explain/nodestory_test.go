@@ -380,7 +380,7 @@ func TestListedRunHasTheMessageThatATimerAnswers(t *testing.T) {
 	}
 	e := explain.Run(listed)
 	checkLines(t, e)
-	end, _ := conduct.Of(listed.World).ListEnd()
+	end := conduct.Of(listed.World).ListEnd()
 	first := slices.IndexFunc(e.Lines, func(l explain.Line) bool { return l.Event > end })
 	e.Lines = e.Lines[first:]
 	afterList := e.String()

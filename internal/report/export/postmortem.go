@@ -37,7 +37,7 @@ func WritePostMortem(out io.Writer, s *runner.Scenario, r *runner.Result, neighb
 	if story.Omission() != "" {
 		fmt.Fprintf(&b, "\n%s\n", markdownText(story.Omission()))
 	}
-	writeTrigger(&b, r, story.Needs)
+	writeTrigger(&b, story.Needs)
 	b.WriteString("\n## Conditions\n\n")
 	for _, m := range s.Mistakes {
 		if m.ID == r.Config.Mistake {
@@ -93,7 +93,7 @@ func writeRows(b *strings.Builder, lines []explain.Line) {
 }
 
 // writeTrigger writes the faults that the failure needs.
-func writeTrigger(b *strings.Builder, r *runner.Result, needs explain.Needs) {
+func writeTrigger(b *strings.Builder, needs explain.Needs) {
 	heading := cmp.Or(needs.Heading, "No fault is known to be needed. The timeline has those of the run.")
 	fmt.Fprintf(b, "\n## Trigger\n\n%s\n", markdownText(heading))
 	for _, f := range needs.Faults {

@@ -168,7 +168,7 @@ func TestOldNamesOfPointsAreTranslated(t *testing.T) {
 		if _, err := executor.Run(t.Context(), scenario, runner.Config{Plan: plan}); err == nil {
 			t.Errorf("%s still has the point %q", id, old)
 		}
-		plan, _ = store.TranslatePlan(id, plan)
+		plan = store.TranslatePlan(id, plan)
 		if _, err := executor.Run(t.Context(), scenario, runner.Config{Plan: plan}); err != nil {
 			t.Errorf("%s: %v", id, err)
 		}

@@ -22,7 +22,6 @@ const (
 
 // An Incident is a time in which more requests fail than usual.
 type Incident struct {
-	Kind        string
 	Begin, End  int // minutes
 	Share       int // of 10,000 requests fail
 	spentBudget int // failed requests
@@ -34,14 +33,13 @@ func (i *Incident) Matters() bool { return i.spentBudget*50 >= budget }
 // incidents are drawn for a month: each lasts from the first to the last number of minutes, and between the last
 // two numbers of 10,000 requests fail.
 var incidents = []struct {
-	kind                            string
 	times                           int
 	shortest, longest, least, worst int
 }{
-	{"outage", 2, 3, 10, 5000, 10_000},
-	{"slow leak", 2, 12 * 60, 24 * 60, 60, 120},
-	{"failing replica", 3, 60, 180, 200, 500},
-	{"blip", 20, 1, 3, 100, 1000},
+	{2, 3, 10, 5000, 10_000},       // outage
+	{2, 12 * 60, 24 * 60, 60, 120}, // slow leak
+	{3, 60, 180, 200, 500},         // failing replica
+	{20, 1, 3, 100, 1000},          // blip
 }
 
 // failures returns the failed requests in each minute of a month, and the incidents in it.
@@ -57,7 +55,7 @@ func failures(seed uint64) ([]int, []*Incident) {
 		for range kind.times {
 			length := between(kind.shortest, kind.longest)
 			begin := between(0, month-1-length)
-			i := &Incident{Kind: kind.kind, Begin: begin, End: begin + length, Share: between(kind.least, kind.worst)}
+			i := &Incident{Begin: begin, End: begin + length, Share: between(kind.least, kind.worst)}
 			i.spentBudget = i.Share * length
 			for m := i.Begin; m < i.End; m++ {
 				failed[m] = min(failed[m]+i.Share, perMinute)
