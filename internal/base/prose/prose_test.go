@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestTexts(t *testing.T) {
@@ -24,6 +25,9 @@ func TestTexts(t *testing.T) {
 			strings.Join(Wrap(strings.Fields("a fault that lasts extraordinarily long"), 12), "\n"),
 			"a fault that\nlasts\nextraordinarily\nlong",
 		},
+		{Join([]time.Duration{time.Second, time.Minute}, " and "), "1s and 1m0s"},
+		{FirstFew([]string{"a", "b"}, 2), "a, b"},
+		{FirstFew([]string{"a", "b", "c"}, 2), "a, b and 1 more"},
 		{Quote("a/b.json"), "a/b.json"},
 		{Quote(""), "''"},
 		{Quote("it's"), `'it'\''s'`},
