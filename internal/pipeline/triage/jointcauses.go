@@ -44,15 +44,29 @@ func (l listedRun) jointCauses(ctx context.Context, s *runner.Scenario, known []
 	return l.passesWithout(ctx, s, "the lost and late messages", mishaps)
 }
 
+// lossesBeforeStall returns a neighbor for the losses that no known neighbor explains, if a violation of liveness needs
+// them together. A stall often builds up, as when each lost message leaks a slot, and then no single loss is needed.
+func (l listedRun) lossesBeforeStall(ctx context.Context, s *runner.Scenario, known []explain.Neighbor) []explain.Neighbor {
+	if l.result.Violations[0].Checker != "liveness" {
+		return nil
+	}
+	losses := slices.DeleteFunc(slices.Clone(l.account.Mishaps), func(m steplist.Mishap) bool {
+		return m.Kind != steplist.Loss || isAnyKnown([]steplist.Mishap{m}, known)
+	})
+	l.base.Steps = l.base.Steps.With(l.steps)
+	l.base.Steps.Known = l.account.Sendings() // so that the answers to those messages arrive too
+	return l.passesWithout(ctx, s, "the other lost messages", losses)
+}
+
 func isAnyKnown(mishaps []steplist.Mishap, known []explain.Neighbor) bool {
 	return slices.ContainsFunc(mishaps, func(m steplist.Mishap) bool {
-		return slices.ContainsFunc(known, func(n explain.Neighbor) bool { return n.Event == m.Event })
+		return slices.ContainsFunc(known, func(n explain.Neighbor) bool { return n.Event == m.Event || slices.Contains(n.Others, m.Event) })
 	})
 }
 
-// passesWithout returns a neighbor in which several messages arrive in time, if that passes.
+// passesWithout returns a neighbor in which some messages arrive in time, if that passes.
 func (l listedRun) passesWithout(ctx context.Context, s *runner.Scenario, what string, mishaps []steplist.Mishap) []explain.Neighbor {
-	if len(mishaps) < 2 { // a single one has been tested
+	if len(mishaps) == 0 {
 		return nil
 	}
 	var sendings []uint64

@@ -46,6 +46,7 @@ func listNeighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []
 		addPassing()
 	}
 	neighbors = append(neighbors, l.jointCauses(ctx, s, neighbors)...)
+	neighbors = append(neighbors, l.lossesBeforeStall(ctx, s, neighbors)...)
 
 	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)

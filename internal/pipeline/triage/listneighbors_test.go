@@ -96,3 +96,58 @@ func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
 		}
 	}
 }
+
+// A proxy passes each request on to two backends, and never frees the slot of one that gets no answer.
+type proxy struct {
+	env     sim.Env
+	client  sim.NodeID
+	pending map[int]bool
+}
+
+type backend struct{ env sim.Env }
+
+func (n *proxy) Start(env sim.Env) { n.env, n.pending = env, make(map[int]bool) }
+
+func (n *proxy) Receive(from sim.NodeID, m sim.Message) {
+	const slots = 2
+	request := m.(int)
+	switch {
+	case from == 2 || from == 3:
+		delete(n.pending, request)
+		n.env.Send(n.client, "done")
+	case len(n.pending) < slots:
+		n.client, n.pending[request] = from, true
+		n.env.Send(2, request)
+		n.env.Send(3, request)
+	}
+}
+
+func (n *backend) Start(env sim.Env) { n.env = env }
+
+func (n *backend) Receive(from sim.NodeID, m sim.Message) { n.env.Send(from, m) }
+
+// Lost messages leak one slot, and a partition that never ends leaks the other.
+func TestLossesThatAStallNeedsTogetherAreListed(t *testing.T) {
+	s := runner.New("proxy", func(w *sim.World) runner.Setup {
+		server := w.AddNode("proxy", func() sim.Node { return new(proxy) })
+		w.AddNode("a", func() sim.Node { return new(backend) })
+		w.AddNode("b", func() sim.Node { return new(backend) })
+		w.Go("client", func(p *sim.Process) {
+			for request := 0; ; request++ {
+				if _, err := p.Call(server, request, 100*time.Millisecond); err == nil && request > 1 {
+					return
+				}
+			}
+		})
+		return runner.Setup{Faults: "network", Span: 150 * time.Millisecond}
+	})
+	cut := func(to sim.NodeID) faults.Fault { return faults.OneWay{From: []sim.NodeID{1}, To: []sim.NodeID{to}} }
+	_, story := listedStory(t, s, runner.Config{Plan: faults.Plan{
+		{For: 50 * time.Millisecond, Fault: cut(2)},
+		{For: 140 * time.Millisecond, Fault: cut(3)},
+		{At: 60 * time.Millisecond, Fault: cut(2)},
+	}})
+	if !strings.Contains(story, "sends 0 to a (lost), b (lost)") || !strings.Contains(story, "needs these 3 faults") {
+		t.Errorf("the first request is not marked:\n%s", story)
+	}
+}
