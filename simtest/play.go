@@ -103,7 +103,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script)) {
 		t.Error(err)
 	}
 	if result.Refusal() != "" {
-		p.note(t, "the system has refused the step at "+readable(result.Refusal()))
+		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the step at "+readable(result.Refusal()))
 	}
 	switch result.Verdict {
 	case checkers.Violated:
