@@ -187,16 +187,19 @@ func TestShrinkEndsWhenAMachineSpins(t *testing.T) {
 	}
 }
 
+func spinForEver() {
+	//lint:ignore SA5002 the watchdog has to notice a machine that spins
+	for {
+	}
+}
+
 // One of the seeds waits for the machines, which the other never gives back.
 func TestHuntReportsASpinningSeedForWhichAnotherWaits(t *testing.T) {
 	if !inOwnProcess(t) {
 		return
 	}
 	scenario := scenarios.New("spinning", func(w *sim.World) scenarios.Setup {
-		w.Machine("server", func() {
-			for {
-			}
-		})
+		w.Machine("server", spinForEver)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
 	}).Inner()
 	report, err := explore.Hunt{Scenario: scenario, Workers: 2, Seeds: 2, StuckAfter: time.Second}.Run(t.Context())
@@ -241,10 +244,7 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 			server = func() { panic("on purpose") }
 		case notBegun == nil:
 			letWorkerFail()
-			server = func() {
-				for {
-				}
-			}
+			server = spinForEver
 		}
 		w.Machine("server", server)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
