@@ -35,7 +35,7 @@ func TestVersionsOfAModuleStay(t *testing.T) {
 func TestCommandWorksWithRecentVersions(t *testing.T) {
 	dir := emptyDirectory(t)
 	write(t, filepath.Join(dir, "main.go"), `package main
-		import ("time"; "seedbed.example/cli"; "seedbed.example/internal/bundled"; "seedbed.example/sim")
+		import ("time"; "seedbed.example/cli"; "seedbed.example/scenarios/builtin"; "seedbed.example/sim")
 		func main() { cli.Main(builtin.Raft()) }
 		func Build(w *sim.World) { w.Go("client", func(*sim.Process) { time.Now() }) }`)
 	run(t, dir, `go mod init example.com/own
