@@ -34,7 +34,7 @@ func needsOwn(t *testing.T, options postgres.Options, sql string) bool {
 	}
 	run("select") // the first run of a process is repeated anyway
 	run(sql)
-	named := len(said) > 0 && said[0].Example == sql
+	named := len(said) > 0 && said[0].Example == "`"+sql+"`"
 	if named != (attempts > 1) {
 		t.Errorf("%s: after %d attempts the summary has %q", sql, attempts, said)
 	}
