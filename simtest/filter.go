@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"regexp"
+	"regexp/syntax"
 	"slices"
 	"strconv"
 	"strings"
@@ -119,22 +120,67 @@ func (f filter) wantsHunt(saved []string) bool {
 // seedName matches the subtest of a seed. Package testing numbers further subtests of the same name.
 var seedName = regexp.MustCompile(`^seed=(\d+)(#\d+)?$`)
 
-// withoutAnchors removes what editors and people put around the names in a pattern.
-var withoutAnchors = strings.NewReplacer("^", "", "$", "", `\Q`, "", `\E`, "", `\b`, "", "(", "", ")", "")
-
-// seedsOf returns the seeds that a pattern spells out, such as seed=5 or ^(seed=5|seed=7)$. It returns none if the pattern
-// has anything else.
+// seedsOf returns the seeds that a pattern spells out, such as seed=5 or ^seed=(5|7)$.
 func seedsOf(pattern *regexp.Regexp) (seeds []uint64) {
-	for name := range strings.SplitSeq(withoutAnchors.Replace(pattern.String()), "|") {
+	tree, _ := syntax.Parse(pattern.String(), syntax.Perl) // it has been compiled
+	for _, name := range spellOut(tree) {
 		match := seedName.FindStringSubmatch(name)
 		if match == nil {
-			return nil
+			continue
 		}
 		seed, err := strconv.ParseUint(match[1], 10, 64)
-		if err != nil {
-			return nil
+		if err == nil {
+			seeds = append(seeds, seed)
 		}
-		seeds = append(seeds, seed)
 	}
 	return seeds
+}
+
+// mostNames is the number of texts beyond which a pattern is no list of names.
+const mostNames = 100
+
+// spellOut returns all texts that a pattern describes, or nil if there are too many.
+func spellOut(tree *syntax.Regexp) (texts []string) {
+	switch tree.Op {
+	case syntax.OpEmptyMatch, syntax.OpBeginText, syntax.OpEndText, syntax.OpWordBoundary:
+		return []string{""}
+	case syntax.OpLiteral:
+		return []string{string(tree.Rune)}
+	case syntax.OpCharClass:
+		for bounds := range slices.Chunk(tree.Rune, 2) {
+			for r := bounds[0]; r <= bounds[1] && len(texts) <= mostNames; r++ {
+				texts = append(texts, string(r))
+			}
+		}
+	case syntax.OpCapture, syntax.OpAlternate:
+		for _, sub := range tree.Sub {
+			more := spellOut(sub)
+			if more == nil {
+				return nil
+			}
+			texts = append(texts, more...)
+		}
+	case syntax.OpConcat:
+		texts = []string{""}
+		for _, sub := range tree.Sub {
+			texts = concatenations(texts, spellOut(sub))
+		}
+	}
+	if len(texts) > mostNames {
+		return nil
+	}
+	return texts
+}
+
+// concatenations returns each head followed by each tail, or nil if there are too many.
+func concatenations(heads, tails []string) (texts []string) {
+	if len(heads)*len(tails) > mostNames {
+		return nil
+	}
+	for _, head := range heads {
+		for _, tail := range tails {
+			texts = append(texts, head+tail)
+		}
+	}
+	return texts
 }
