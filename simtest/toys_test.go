@@ -262,7 +262,16 @@ type register struct {
 	synced bool // sync each write before acknowledging it
 }
 
-func (r *register) Start(env sim.Env) { r.env = env }
+func (r *register) Start(env sim.Env) {
+	r.env = env
+	if !r.synced {
+		return
+	}
+	// The last process may have been killed after its rename. A read must not return what a crash can still undo.
+	if err := env.Disk().SyncDir(); err != nil {
+		env.Halt(err)
+	}
+}
 
 func (r *register) Receive(from sim.NodeID, m sim.Message) {
 	in, out := m.(history.Input), history.Output{}

@@ -23,6 +23,9 @@ func ReadAll(file File) ([]byte, error) {
 // new contents. It writes to a temporary file, name + ".new", and renames it.
 // If ReplaceFile returns an error, the file may have the old or the new
 // contents.
+//
+// A process that is killed during the call can leave new contents that are not
+// yet durable. So call [Disk.SyncDir] at the start, before you read the file.
 func ReplaceFile(disk Disk, name string, data []byte) (File, error) {
 	temporary := name + ".new"
 	file, err := disk.Create(temporary)
