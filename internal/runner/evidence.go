@@ -50,6 +50,7 @@ func (r *run) evidence() evidence.Evidence {
 	for _, storm := range watch.Storms(w, r.config.Seed) {
 		all.AddSlowdown(storm)
 	}
+	all.Finished = len(w.Clients()) > 0 && r.clientsFinished()
 	all.ShortSpan = r.shortSpan()
 	all.LateWork = r.lateWorkEvidence()
 	injector := r.injector

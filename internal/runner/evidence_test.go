@@ -55,3 +55,21 @@ func TestDoneIsEvidenceIfItIsReached(t *testing.T) {
 		}
 	}
 }
+
+func TestSummaryNamesLivenessIfClientsHadToFinish(t *testing.T) {
+	for clients, want := range []string{"no check or assertion", "all clients finished in time"} {
+		s := runner.New("liveness", func(w *sim.World) runner.Setup {
+			_, ping := addSlowStarter(w, 0)
+			for range clients {
+				w.Go("client", func(p *sim.Process) { _ = ping(p) })
+			}
+			return runner.Setup{Faults: "calm"}
+		})
+		shown := mustRun(t, s, runner.Config{}).Evidence()
+		var sum evidence.Evidence
+		sum.Add(&shown)
+		if !strings.Contains(sum.Summary(), want) {
+			t.Errorf("with %d clients: got %q, want %q", clients, sum.Summary(), want)
+		}
+	}
+}

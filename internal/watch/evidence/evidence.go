@@ -35,6 +35,9 @@ type Evidence struct {
 
 	// Undrawn has the kinds of [RealFaults] that the setups of some runs could not draw.
 	Undrawn []string `json:"undrawn,omitempty"`
+
+	// Finished means that runs have checked liveness: they had clients, and all of those have finished.
+	Finished bool `json:"finished,omitempty"`
 }
 
 // An Item counts one kind of thing that was examined, or excused.
@@ -216,6 +219,7 @@ func (e *Evidence) Add(other *Evidence) {
 	for _, x := range other.DiskExcuses {
 		e.AddDiskExcuse(x)
 	}
+	e.Finished = e.Finished || other.Finished
 	e.ShortSpan.add(other.ShortSpan)
 	e.LateWork.add(other.LateWork)
 	if len(other.Undrawn) > 0 {
@@ -340,7 +344,11 @@ func (e *Evidence) Summary() string {
 			examined = append(examined, item.String())
 		}
 	}
-	if len(examined) == 0 {
+	switch {
+	case len(examined) > 0:
+	case e.Finished:
+		examined = []string{"only that the system kept running and that all clients finished in time, which is liveness"}
+	default:
 		examined = []string{"only that the system kept running, since no check or assertion of the world was evaluated"}
 	}
 	return strings.Join(slices.Concat(examined, damaged, excused), "; ")
