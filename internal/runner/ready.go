@@ -80,7 +80,7 @@ func (r *run) awaitReady() bool {
 // awaitProbe runs the world until [Setup.Ready] has returned nil, and reports whether it has.
 func (r *run) awaitProbe() bool {
 	limit := r.readyLimit()
-	r.world.RunWhile(func() bool { return !r.readiness.passed }, limit)
+	r.world.RunWhile(func() bool { return !r.readiness.passed }, r.world.Now()+limit) // a script may have taken any time
 	if !r.over() && !r.readiness.passed {
 		r.reportNeverReady(limit)
 	}

@@ -60,6 +60,17 @@ func TestFaultsAndOperationsWaitUntilTheServiceIsReady(t *testing.T) {
 	}
 }
 
+func TestTimeOfAScriptDoesNotCountForReadiness(t *testing.T) {
+	s := runner.New("long script", func(w *sim.World) runner.Setup {
+		_, ping := addSlowStarter(w, 0)
+		return runner.Setup{Start: runner.Start{Script: func(s *sim.Script) { s.Wait(time.Minute) }, Ready: ping}}
+	})
+	r := mustRun(t, s, runner.Config{Seed: 1})
+	if r.Verdict != checkers.Holds {
+		t.Errorf("got %v, %v", r.Verdict, r.Violations)
+	}
+}
+
 func TestServiceThatNeverGetsReady(t *testing.T) {
 	s := runner.New("never", func(w *sim.World) runner.Setup {
 		addSlowStarter(w, 0)
