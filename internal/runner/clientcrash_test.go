@@ -2,12 +2,14 @@ package runner_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
+	"seedbed.example/internal/engine"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/runner"
 	"seedbed.example/protocols/wal"
@@ -89,6 +91,23 @@ func TestClientsCrashOnlyOnRequest(t *testing.T) {
 	r := mustRun(t, s, runner.Config{Plan: faults.Plan{}, Steps: list})
 	if taken := conduct.Of(r.World).Taken(); len(taken) > 0 {
 		t.Errorf("a list has taken %+v", taken)
+	}
+}
+
+func TestClientsOfAReadyMadeWorkloadNeverCrash(t *testing.T) {
+	readyMade := func(with ...string) *runner.Scenario {
+		return parrots(func(w *sim.World, s *runner.Setup) {
+			(*engine.World)(w).Attach(&runner.ReadyMade{Span: 5 * time.Second})
+			s.With, s.Workload.Client = with, func(*runner.Client) {}
+		})
+	}
+	undrawn := mustRun(t, readyMade(), runner.Config{}).Evidence().Undrawn
+	if len(undrawn) == 0 || slices.Contains(undrawn, "clientcrash") {
+		t.Errorf("the run suggests %v, want only other faults", undrawn)
+	}
+	_, err := readyMade("clientcrash").Run(t.Context(), runner.Config{})
+	if err == nil || !strings.Contains(err.Error(), "can't crash") {
+		t.Errorf("got %v, want an error about the request", err)
 	}
 }
 

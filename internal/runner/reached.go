@@ -42,7 +42,7 @@ func (r *run) undrawnFaults(usesDisks bool) (kinds []string) {
 	has := map[evidence.Target]bool{
 		evidence.AnyServer: true, evidence.Cluster: len(r.servers) > 1, evidence.Disks: usesDisks,
 		evidence.Machines: shape.Machines, evidence.Databases: len(shape.Databases) > 0,
-		evidence.Clients: r.clients != nil,
+		evidence.Clients: r.clients != nil && !r.setup.readyMade(),
 	}
 	allowed := profile.Allowance(shape)
 	drawn := allowed.Kinds()

@@ -239,6 +239,9 @@ func (s *Setup) check(servers []sim.NodeID) error {
 		if slices.Contains(s.Without, kind) {
 			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without", kind)
 		}
+		if kind == "clientcrash" && s.readyMade() { // its clients would blame the service for what they have forgotten
+			return fmt.Errorf("scenarios.Setup.With has %q, but the clients of web.Service can't crash: want a workload of your own", kind)
+		}
 	}
 	for _, f := range l.Functions {
 		if !slices.Contains(storeFunctions, f) {
