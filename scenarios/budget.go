@@ -28,7 +28,7 @@ import (
 //     answer and none got one. A pause of all clients before the attempt that succeeds does not count.
 //
 // They are measured from the beginning of the fault phase until the clients have finished, and at least for [Setup.Span].
-// [Setup.Ready] and [Setup.Rest] don't count. If no run has a figure, the verdict is unknown.
+// [Setup.Ready] and [Setup.Rest] don't count, except for [Measure]. If no run has a figure, the verdict is unknown.
 //
 // A storm ends its run early: after 20,000 or more messages, if those have used up the budget for ten times as many operations
 // as the run has called or [Workload.Operations] has, and 1,000 more.
