@@ -84,7 +84,7 @@ func newSweep(all []access) *sweep {
 	return s
 }
 
-// decide makes ever wider passes, until one is conclusive or the steps are used up.
+// decide makes ever wider passes, until one is conclusive, or the steps or the memory are used up.
 func (s *sweep) decide(steps int, a *allowance) (found searchResult) {
 	s.left = int(min(int64(steps), a.work))
 	defer func(before int) {
@@ -144,7 +144,7 @@ func (s *sweep) pass(a *allowance) (result porcupine.CheckResult, at int64) {
 
 // finish returns the configurations in which the operation in a slot has taken effect, and frees the slot.
 func (s *sweep) finish(frontier []configuration, slot uint64, a *allowance) []configuration {
-	const checkTime = 1 << 12 // steps between two looks at the context
+	mostReached := a.memory / int64(entryOverhead+4*len(s.inputs)) // each may have its own usage
 	for _, c := range s.reached {
 		delete(s.first, c.position)
 	}
@@ -153,8 +153,7 @@ func (s *sweep) finish(frontier []configuration, slot uint64, a *allowance) []co
 		s.reach(c.position, c.used)
 	}
 	for i := 0; i < len(s.reached) && s.left > 0; i++ {
-		s.left--
-		if s.left%checkTime == 0 && a.ctx.Err() != nil {
+		if int64(len(s.reached)) > mostReached || a.ctx.Err() != nil {
 			s.left = 0
 		}
 		if c := s.reached[i]; c.used != nil && c.done&slot == 0 {
@@ -229,6 +228,8 @@ func (s *sweep) skips(p position, next *access) bool {
 
 // reach adds a way to a position, unless one is known that is as good.
 func (s *sweep) reach(p position, used usage) {
+	s.left-- // each attempt is a step, since one configuration may lead to a hundred others
+
 	// An operation that changes nothing can only gain by taking effect at once.
 	for open := s.slots &^ p.done; open != 0; open &= open - 1 {
 		next := &s.all[s.pending[bits.TrailingZeros64(open)]]

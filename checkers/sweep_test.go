@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"fmt"
+	"math"
 	"testing"
 	"time"
 
@@ -118,6 +119,28 @@ func TestLongHistoriesWithRepeatedValuesAndTimeoutsTakeFewSteps(t *testing.T) {
 		c := LinearizableInSteps(t.Context(), h, kv(), 10*operations).Counterexample
 		if c == nil || c.Unexplained.Invoked != wrong.Invoked || len(c.Operations) != 2 {
 			t.Errorf("seed %d: the counterexample is %v, want the read of event %d and a write", seed, c, wrong.Invoked)
+		}
+	}
+}
+
+// Concurrent writes have a configuration for each of their subsets, and each one leads to dozens of others.
+func TestSweepKeepsWithinItsStepsAndItsMemory(t *testing.T) {
+	const writes = 40
+	var all []access
+	for i := range int64(writes) {
+		all = append(all, access{call: i, ret: writes + i, needs: none, sets: int32(1 + i%5)})
+	}
+	all = append(all, access{call: 100, ret: 102, needs: 1, sets: none}, access{call: 101, ret: 103, needs: 2, sets: none})
+
+	const most = 20_000 // configurations
+	for name, a := range map[string]*allowance{
+		"steps":  {ctx: t.Context(), work: most, memory: searchMemory},
+		"memory": {ctx: t.Context(), work: 10 * most, memory: most * entryOverhead},
+	} {
+		s := newSweep(all)
+		got := s.decide(math.MaxInt, a).result
+		if got != porcupine.Unknown || len(s.reached) > most+2*writes {
+			t.Errorf("with a limit of %s: %v with %d configurations, want unknown with about %d", name, got, len(s.reached), most)
 		}
 	}
 }
