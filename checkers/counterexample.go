@@ -11,7 +11,7 @@ import (
 	"seedbed.example/sim/history"
 )
 
-// A Counterexample is a few operations that show a violation.
+// A Counterexample is operations that show a violation, usually few.
 type Counterexample struct {
 	Key string
 	// Unexplained is the operation whose answer is impossible. For
@@ -21,7 +21,9 @@ type Counterexample struct {
 	// It is the zero Operation if it was too hard to find which answer that is.
 	Unexplained history.Operation
 	// Operations are sufficient to show the violation. They include Unexplained
-	// and are in the order of their calls.
+	// and are in the order of their calls. With a general model they are no history of their own: no order
+	// allows them, whichever state the earlier operations have left. If no few operations show that, as with a lock
+	// for which somebody always waits, they may be all of the partition that began before the impossible answer.
 	Operations []history.Operation
 	// Kind is the kind of the violation; "" if the checker has no name for it.
 	Kind string
@@ -111,7 +113,7 @@ func (c *Counterexample) String() string {
 // mostLines is how many operations of a counterexample are printed.
 const mostLines = 12
 
-// Lines returns the operations and the confirmation, each after a line break.
+// Lines returns the operations and the confirmation, each after a line break. Of many operations it only counts the earlier ones.
 func (c *Counterexample) Lines() string {
 	var b strings.Builder
 	var last []history.Operation

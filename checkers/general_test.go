@@ -150,6 +150,10 @@ func TestLongProofPrintsOnlyTheOperationsAroundItsAnswer(t *testing.T) {
 	h := new(history.History)
 	acquire := func(client int) history.ID { return h.Invoke(client, 0, history.Input{F: history.Acquire}) }
 	answer := func(id history.ID) { h.Return(id, 0, history.OK, history.Output{}) }
+	for range 100 { // a past in which nobody waits, and which the proof does not need
+		answer(acquire(0))
+		answer(h.Invoke(0, 0, history.Input{F: history.Release}))
+	}
 	answer(acquire(0))
 	waiting := acquire(1)
 	for turn := range 20 {
@@ -159,7 +163,11 @@ func TestLongProofPrintsOnlyTheOperationsAroundItsAnswer(t *testing.T) {
 		waiting = next
 	}
 	answer(waiting)
-	got := Linearizable(t.Context(), h, mutex, 0).Counterexample.Lines()
+	c := Linearizable(t.Context(), h, mutex, 0).Counterexample
+	if diff := cmp.Diff(h.Operations()[200:], c.Operations); diff != "" {
+		t.Errorf("the operations since clients wait (-want +got):\n%s", diff)
+	}
+	got := c.Lines()
 	if !strings.Contains(got, "(39 earlier operations)") || strings.Count(got, "client") != 3 {
 		t.Errorf("want a count and the last three operations, got%s", got)
 	}

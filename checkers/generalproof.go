@@ -55,10 +55,11 @@ func explainGenerally(ctx context.Context, model models.Model, f generalFailure,
 	}
 	reason, shown := e.explain()
 	c := &Counterexample{Key: keyOf(f.operations), describe: model.Porcupine.DescribeOperation}
-	if shown == nil || len(shown) > mostLines {
-		// The end of a long proof would mislead, since it has gaps. So the whole history is the proof. The answers
-		// before the last two have only led to the state.
-		shown = e.begun
+	if len(shown) > mostLines {
+		// The end of a long proof would mislead, since it has gaps. So it gets all operations since its first call. The
+		// answers before the last two have only led to the state.
+		began := firstCall(shown)
+		shown = slices.DeleteFunc(slices.Clone(e.begun), func(op porcupine.Operation) bool { return op.Return < began })
 		c.settled = uint64(min(e.begun[e.last].Call, e.begun[max(e.last-1, 0)].Return))
 	}
 	isShown := callsOf(shown)
@@ -85,7 +86,7 @@ func (e *generalExplainer) ask(state any, operations []porcupine.Operation) porc
 	return result
 }
 
-// explain returns why the last answer is impossible, and a few operations that show it, or nil if it finds none.
+// explain returns why the last answer is impossible, and operations that show it.
 func (e *generalExplainer) explain() (reason string, shown []porcupine.Operation) {
 	const mostNamed, mostRecent = 3, 256 // states, and answers
 	recent := e.begun[max(e.last+1-mostRecent, 0) : e.last+1]
@@ -95,7 +96,7 @@ func (e *generalExplainer) explain() (reason string, shown []porcupine.Operation
 	e.watch = nil
 	reason = ", which no order of these operations allows"
 	if result != porcupine.Illegal {
-		return reason, nil
+		return reason, e.begun
 	}
 	if !w.fitted[w.call] && len(w.refused) > 0 && len(w.refused) <= mostNamed {
 		var texts []string
@@ -104,13 +105,13 @@ func (e *generalExplainer) explain() (reason string, shown []porcupine.Operation
 		}
 		reason = ", although the state was " + strings.Join(texts, " or ")
 	} else if len(w.visited) == mostStates {
-		return reason, nil // fewer operations might have an order in a state that was not kept
+		return reason, e.begun // fewer operations might have an order in a state that was not kept
 	}
 	states := append([]any{e.model.Init()}, w.visited...)
 	slices.Reverse(states) // the latest are most likely to allow an answer
 	shown, found := e.fewest(recent, states)
 	if !found {
-		return reason, nil
+		return reason, e.begun
 	}
 	// If the answer of a concurrent operation fits no state either, that one may be the wrong one.
 	for _, op := range e.begun[e.last+1:] {
