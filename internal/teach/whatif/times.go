@@ -33,6 +33,22 @@ func (s *Session) recordInTime(ctx context.Context, before *runner.Result, confi
 	return changed, nil
 }
 
+// keepDelays returns the steps of a changed list, in which the late messages of the run before arrive no earlier than they did,
+// except for that of the edit. A message is often late only because it follows a timer, which a change may stop.
+func keepDelays(before *runner.Result, steps []steplist.Step, e edit) []steplist.Step {
+	steps = slices.Clone(steps)
+	l := newEditor(before)
+	for _, m := range conduct.Of(before.World).Account().Mishaps {
+		isLate := m.Kind == steplist.Delay || m.Kind == steplist.Pause
+		old, hasArrived := l.takenAs(m.Delivery)
+		i := slices.IndexFunc(steps, func(s steplist.Step) bool { return s.ID == old.ID })
+		if isLate && hasArrived && i >= 0 && m.Event != e.Event {
+			steps[i].At = steplist.Time(old.Time)
+		}
+	}
+	return steps
+}
+
 func endsOrStarts(s steplist.Step) bool { return s.Do.EndsNode() || s.Do == steplist.Restart }
 
 func crashesAndRestarts(r *runner.Result) []steplist.Taken {
@@ -72,8 +88,8 @@ func (l *editor) takenAs(step steplist.Step) (_ steplist.Taken, isTaken bool) {
 	return steplist.Taken{}, false
 }
 
-// sideEffects names the crashes and restarts that a change has moved, and the crashes that it has prevented.
-func sideEffects(before, changed *runner.Result) (all []string) {
+// sideEffects names the crashes and restarts that an edit has moved, and the other faults that it has prevented.
+func (s *Session) sideEffects(ctx context.Context, before, changed *runner.Result, e edit) (all []string) {
 	for _, old := range crashesAndRestarts(before) {
 		l := newEditor(changed)
 		what := fmt.Sprintf("the %s of %s at %v", old.Do, before.World.Name(sim.NodeID(old.Node)), old.Time.Round(time.Microsecond))
@@ -84,6 +100,14 @@ func sideEffects(before, changed *runner.Result) (all []string) {
 			all = append(all, fmt.Sprint(what, " moves to ", now.Time.Round(time.Microsecond)))
 		case !isTaken && isListed && old.Do.EndsNode():
 			all = append(all, what+" no longer happens")
+		}
+	}
+	for _, f := range messageFaults(before, s.causes(ctx)) {
+		isSame := func(m steplist.Mishap) bool {
+			return m.Kind == f.mishap.Kind && m.Delivery.Sending() == f.mishap.Delivery.Sending()
+		}
+		if f.Event != e.Event && !slices.ContainsFunc(conduct.Of(changed.World).Account().Mishaps, isSame) {
+			all = append(all, f.Text+" no longer happens")
 		}
 	}
 	return all
