@@ -54,6 +54,12 @@ type lockServer struct {
 
 func (s *lockServer) Start(env sim.Env) {
 	s.env = env
+	if !s.forgets {
+		// The last process may have been killed after its rename.
+		if err := env.Disk().SyncDir(); err != nil {
+			env.Halt(err)
+		}
+	}
 	if file, err := env.Disk().Open("holder"); err == nil {
 		data, _ := storage.ReadAll(file)
 		s.holder = int(data[0])

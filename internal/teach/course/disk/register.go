@@ -19,6 +19,10 @@ type Register struct {
 // Start is called when the server starts, and again after each crash.
 func (r *Register) Start(env sim.Env) {
 	r.env = env
+	// If only the process was killed, the name from its last rename may not be durable yet.
+	if err := env.Disk().SyncDir(); err != nil {
+		env.Halt(err)
+	}
 	file, err := env.Disk().Open("value")
 	if errors.Is(err, storage.ErrNotExist) {
 		return // nothing was written yet

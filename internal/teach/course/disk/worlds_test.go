@@ -25,7 +25,7 @@ func TestWorlds(t *testing.T) {
 		t.Run(world.name, func(t *testing.T) {
 			simtest.Run(t, 500, func(w *sim.World) scenarios.Setup {
 				s := registerWorld(w)
-				s.Faults, s.Without = world.faults, world.without
+				s.Faults, s.Without = world.faults, append(world.without, "kill") // the lesson is about power failures
 				return s
 			})
 		})
@@ -44,7 +44,7 @@ func TestWorlds(t *testing.T) {
 	t.Run("all wall clocks are wrong", func(t *testing.T) {
 		simtest.Run(t, 200, func(w *sim.World) scenarios.Setup {
 			s := registerWorld(w)
-			s.Faults, s.Without = "crash", []string{"pause", "slow"}
+			s.Faults, s.Without = "crash", []string{"pause", "slow", "kill"}
 			return wrongclocks.WithWrongClocks(w, s)
 		})
 	})

@@ -25,6 +25,10 @@ type Server struct {
 // Start is called when the server starts, and again after each crash.
 func (s *Server) Start(env sim.Env) {
 	s.env = env
+	// If only the process was killed, the name from its last rename may not be durable yet.
+	if err := env.Disk().SyncDir(); err != nil {
+		env.Halt(err)
+	}
 	if file, err := env.Disk().Open("highest"); err == nil {
 		data, err := storage.ReadAll(file)
 		if err != nil {
