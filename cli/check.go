@@ -176,7 +176,7 @@ be a directory of Jepsen's store, or - for standard input.`,
 				fmt.Fprintf(a.out, "Property: %s\n", q.Summary)
 			}
 			a.printer().Violations(j.Violations)
-			if j.Verdict == checkers.Violated && len(settings.Initial) == 0 && settings.Total == nil {
+			if j.Verdict == checkers.Violated && q.TakesInitial() && len(settings.Initial) == 0 && settings.Total == nil {
 				fmt.Fprintln(a.out, "\nThe check assumes that the store was empty when the history began. If it was not, see --initial.")
 			}
 			a.printer().Block(figures(j))

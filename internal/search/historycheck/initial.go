@@ -42,14 +42,25 @@ var setters = map[string]history.Function{
 	"set": history.Insert, "set-full": history.Insert, "comments": history.Insert,
 }
 
+// TakesInitial reports whether the objects of the question can have initial values.
+func (q *Question) TakesInitial() bool {
+	_, ok := q.setter()
+	return ok
+}
+
+func (q *Question) setter() (f history.Function, ok bool) {
+	f, ok = setters[q.Name]
+	if !ok {
+		f, ok = setters[q.Checker()]
+	}
+	return f, ok
+}
+
 func parseInitial(flags []string, q *Question, r *historyfile.Recording) (v initialValues, err error) {
 	if len(flags) == 0 {
 		return v, nil
 	}
-	f, ok := setters[q.Name]
-	if !ok {
-		f, ok = setters[q.Checker()]
-	}
+	f, ok := q.setter()
 	if !ok {
 		return v, fmt.Errorf("--initial: the model %s has no initial values", q.Name)
 	}
