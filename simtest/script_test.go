@@ -11,11 +11,5 @@ import (
 // TestScripts runs the scripts under testdata/script: what a user's test prints and saves,
 // and what it does the next time.
 func TestScripts(t *testing.T) {
-	testscript.Run(t, testscript.Params{
-		Dir: "testdata/script",
-		Setup: func(env *testscript.Env) error {
-			env.Setenv("RAPID_SEED", "1") // the scripts compare output, so they make the same runs each time
-			return nil
-		},
-	})
+	testscript.Run(t, testscript.Params{Dir: "testdata/script"})
 }
