@@ -127,6 +127,19 @@ func (q *queue) replace(e entry) {
 	heap[hole] = e
 }
 
+// removeFunc removes the events for which unwanted returns true. It calls that function once for each event.
+func (q *queue) removeFunc(unwanted func(entry) bool) {
+	q.discard()
+	kept := q.heap[:0]
+	for _, e := range q.heap {
+		if !unwanted(e) {
+			kept = append(kept, e)
+			rise(kept, len(kept)-1, e)
+		}
+	}
+	q.heap = kept
+}
+
 // rise puts e into its place on the path from hole to the root.
 func rise(heap []entry, hole int, e entry) {
 	for hole > 0 {
