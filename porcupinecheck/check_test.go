@@ -70,6 +70,22 @@ func TestProofs(t *testing.T) {
 	}
 }
 
+// A slow client gets a ticket that another has taken hundreds of operations ago.
+func TestLongProofPrintsItsWrongAnswer(t *testing.T) {
+	operations := []porcupine.Operation{{ClientId: 1, Output: 3, Call: 0, Return: 1000}}
+	for i := range 300 {
+		operations = append(operations, porcupine.Operation{Output: i, Call: int64(2*i + 1), Return: int64(2*i + 2)})
+	}
+	result, err := Operations(t.Context(), counter, operations)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := result.String()
+	if !strings.Contains(got, "earlier operations)\n  client 1: ticket 3  [0, 1000]\n") {
+		t.Errorf("want a count and then the wrong answer, got\n%s", got)
+	}
+}
+
 func TestPartitionAndPageHaveTheUsersValues(t *testing.T) {
 	const now = 1_800_000_000_000_000_000
 	operations := []porcupine.Operation{

@@ -66,20 +66,26 @@ func (r *Result) summary() string {
 	}
 }
 
-// proofText has the times as plain numbers, since their unit is the user's.
+// proofText lists the wrong answer and the last operations. It has the times as plain numbers, since their unit is the user's.
 func (r *Result) proofText() string {
 	const most = 20
-	lines := []string{r.checked.Counterexample.Reason}
-	hidden := max(len(r.Proof)-most, 0)
-	if hidden > 0 {
-		lines = append(lines, "("+prose.LargeCount(hidden, "earlier operation")+")")
+	c := r.checked.Counterexample
+	var listed []porcupine.Operation
+	for i, op := range r.Proof {
+		if i >= len(r.Proof)-most || c.Operations[i].Invoked == c.Unexplained.Invoked {
+			listed = append(listed, op)
+		}
 	}
-	for _, op := range r.Proof[hidden:] {
+	lines := []string{c.Reason}
+	if len(listed) < len(r.Proof) {
+		lines = append(lines, "("+prose.LargeCount(len(r.Proof)-len(listed), "earlier operation")+")")
+	}
+	for _, op := range listed {
 		text := r.model.Porcupine.DescribeOperation(op.Input, op.Output)
 		line := fmt.Sprintf("client %d: %s  [%d, %d]  %s", op.ClientId, text, op.Call, op.Return, r.metadata(op))
 		lines = append(lines, strings.TrimSpace(line))
 	}
-	return strings.Join(append(lines, r.checked.Counterexample.Confirmation), "\n  ")
+	return strings.Join(append(lines, c.Confirmation), "\n  ")
 }
 
 func (r *Result) metadata(op porcupine.Operation) string {
