@@ -54,8 +54,12 @@ func shownValue(op *history.Operation) (string, bool) {
 // offeredValue returns the value that an operation has tried to store.
 func offeredValue(op *history.Operation) (string, bool) {
 	switch function(op.Input) {
-	case history.Write, history.Append, history.CAS, history.Propose, history.Enqueue:
+	case history.Write, history.Append, history.Propose, history.Enqueue:
 		return input(op).Value, true
+	case history.CAS:
+		// A value does not come from a compare-and-swap that expects it. An empty one may, if the key was missing.
+		in := input(op)
+		return in.Value, in.Value != in.Old || in.Value == ""
 	}
 	return "", false
 }

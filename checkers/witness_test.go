@@ -20,6 +20,7 @@ func TestProofShowsBothSidesOfTheConflict(t *testing.T) {
 		{"consensus", "1 propose x B; 2 propose x C; 2 ok B; 3 read x; 3 ok C", `after client 2 had learned the decision "B"`, 2},
 		{"consensus", "1 propose x B; 1 fail; 2 read x; 2 ok B", `client 1's proposal of "B" had failed`, 2},
 		{"cas-register", "1 cas x a b; 1 ok refused; 2 read x; 2 ok b", `client 1's cas from "a" to "b" was refused`, 2},
+		{"cas-register", "1 write x a; 1 ok; 2 write x b; 2 ok; 3 cas x a a; 3 ok done", `"a"`, 3},
 		{"register", "2 read x; 2 ok b; 1 write x b; 1 ok", `before client 1's write of "b" began`, 2},
 		{"queue", "1 enqueue x a; 1 fail; 2 dequeue x; 2 ok a", `client 1's enqueue of "a" had failed`, 2},
 		{"queue", "2 dequeue x; 2 ok a; 1 enqueue x a; 1 ok", `before client 1's enqueue of "a" began`, 2},
