@@ -14,7 +14,7 @@ import (
 func TestSomeSerialOrderProvesALinearizableHistory(t *testing.T) {
 	count := make(map[Verdict]int)
 	rapid.Check(t, func(t *rapid.T) {
-		for _, id := range []string{"register", "kv", "queue", "mutex"} {
+		for _, id := range slices.Repeat([]string{"register", "kv", "queue", "mutex"}, 4) {
 			model, _ := models.Find(id)
 			h := drawHistory(t, id, 8)
 			if len(models.Partition(h)) > 1 {
