@@ -45,7 +45,8 @@ func TestSolutions(t *testing.T) {
 	withAllSeeds := slow.Seeds(0, uint64(len(all)))
 	for i, v := range all {
 		t.Run(v.id(), func(t *testing.T) {
-			o := v.check(t, program, slices.Contains(withAllSeeds, uint64(i)))
+			// Every learner begins with the skeleton, so it always meets the worlds in their order.
+			o := v.check(t, program, v.name == skeleton || slices.Contains(withAllSeeds, uint64(i)))
 			if v.fails != "" && o.Failed != v.fails && doesTooLittle.MatchString(o.Report) {
 				o = v.check(t, program, false) // an earlier world has refused it, and so must the one that is meant to
 			}

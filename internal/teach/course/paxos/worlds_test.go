@@ -99,7 +99,8 @@ func setup(w *sim.World, proposers int, kinds []string) scenarios.Setup {
 		Check: scenarios.Linearizable(w, "consensus"),
 	}
 	if kinds == nil {
-		s.Faults = "calm"
+		// No fault aims at a message here, and a solution that is only begun need not send both kinds.
+		s.Faults, s.Kinds = "calm", nil
 	}
 	return s
 }
