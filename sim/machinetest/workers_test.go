@@ -45,7 +45,9 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 	scenario := restarting(func(int) { ran.Store(true); panic("on purpose") })
 	process := func(ctx context.Context) *exec.Cmd {
 		late.CompareAndSwap(false, ran.Load())
-		return exec.CommandContext(ctx, "false")
+		command := exec.CommandContext(ctx, "false")
+		command.Env = os.Environ() // as executor.Process does
+		return command
 	}
 	hunt := explore.Hunt{Scenario: scenario, Workers: 8, Seeds: 30, KeepGoing: true, Process: process}
 	if _, err := hunt.Run(t.Context()); err != nil || late.Load() {

@@ -3,6 +3,7 @@ package machine
 import (
 	"os"
 	"strings"
+	"sync"
 	"unsafe"
 )
 
@@ -42,11 +43,16 @@ func restoreGODEBUG() {
 	}
 }
 
-// SetEnvironment replaces the environment of the program, whose goroutine must call it. It does not take the lock of the
-// environment, which all share: if another worker held that, the run could end while this goroutine waits, and leave it locked.
+// SetEnvironment replaces the environment of the program, whose goroutine must call it.
 //
 //go:nocheckptr
 func (p *Program) SetEnvironment(settings []string) {
+	// The lock tells the race detector how this is ordered with the test's own use of the environment. But this goroutine
+	// must not wait for it: if another worker held the lock, the run could end meanwhile, and leave it locked.
+	lock := *(**sync.RWMutex)(unsafe.Pointer(&variables.settingLock))
+	if lock.TryLock() {
+		defer lock.Unlock()
+	}
 	list, index := []string{}, make(map[string]int)
 	for _, setting := range settings {
 		name, _, _ := strings.Cut(setting, "=")

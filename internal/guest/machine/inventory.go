@@ -22,7 +22,8 @@ type inventory struct {
 	file    string       // see cacheFile
 
 	environment uintptr // the address of the list of settings in package syscall
-	settingOf   uintptr // and that of its index by name
+	settingOf   uintptr // that of its index by name
+	settingLock uintptr // and that of their sync.RWMutex, which is shared
 
 	// Programs have other objects for their standard files than the test, which may write while one runs: package
 	// testing prints the progress of tests, for example.
@@ -50,13 +51,13 @@ func takeInventory() *inventory {
 	v := &inventory{file: cacheFile(executable), standard: make(map[*os.File]int)}
 	from, _ := toolchain.data()
 	v.gaps, v.curves = divideGaps(gaps(symbols, from), symbols)
+	addressOf := func(name string) uintptr {
+		return uintptr(symbols[slices.IndexFunc(symbols, func(s elf.Symbol) bool { return s.Name == name })].Value)
+	}
+	v.environment, v.settingOf, v.settingLock = addressOf("syscall.envs"), addressOf("syscall.env"), addressOf("syscall.envLock")
 	v.symbols = slices.Clone(slices.DeleteFunc(symbols, func(s elf.Symbol) bool {
 		return s.Size == 0 || isShared(s.Name) || within(s, toolchain.counters)
 	}))
-	addressOf := func(name string) uintptr {
-		return uintptr(v.symbols[slices.IndexFunc(v.symbols, func(s elf.Symbol) bool { return s.Name == name })].Value)
-	}
-	v.environment, v.settingOf = addressOf("syscall.envs"), addressOf("syscall.env")
 	for i, name := range standardFiles {
 		v.files[i] = os.NewFile(uintptr(i), "/dev/"+strings.ToLower(strings.TrimPrefix(name, "os.")))
 	}
