@@ -10,7 +10,8 @@ type finalCheck = func() (checkers.Verdict, []checkers.Violation)
 
 // linearizableParameter is for a store that some of its settings make weaker.
 func linearizableParameter() runner.Parameter {
-	return runner.OneOf("linearizable", "when the history must be linearizable: if the other parameters promise it, or always", "promised", "always")
+	const summary = "when the history must be linearizable: if the other parameters promise it, or always"
+	return runner.Demand(runner.OneOf("linearizable", summary, "promised", "always"))
 }
 
 // withLinearizability returns a check that begins with that of linearizability, if the parameter demands it.

@@ -6,6 +6,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/runner"
+	"seedbed.example/internal/search/explore"
 )
 
 func TestPrimaryBackupHolds(t *testing.T) {
@@ -17,6 +18,21 @@ func TestPrimaryBackupHolds(t *testing.T) {
 		map[string]string{"mode": "semi-sync", "faults": "clock"},
 		map[string]string{"mode": "semi-sync", "nodes": "5", "keys": "1"},
 	)
+}
+
+// Reads from any replica are stale by design, and only a user may demand that they are not.
+func TestSearchOfAnyParametersDemandsOnlyWhatIsPromised(t *testing.T) {
+	hunt := explore.Hunt{Scenario: bundled.PrimaryBackup(), Strategy: "any", Seeds: 10}
+	hunt.Config.Parameters = map[string]string{"reads": "any", "faults": "calm", "clients": "3", "operations": "60"}
+	report, err := hunt.Run(t.Context())
+	if err != nil || len(report.Failures) > 0 {
+		t.Fatalf("got %v and the error %v, want no failure", report, err)
+	}
+	hunt.Config.Parameters["linearizable"] = "always"
+	report, err = hunt.Run(t.Context())
+	if err != nil || len(report.Failures) == 0 {
+		t.Errorf("with linearizable=always: got %v and the error %v, want a failure", report, err)
+	}
 }
 
 // Only async mode loses acknowledged updates. Reads are stale only if any replica answers

@@ -20,7 +20,19 @@ type Parameter struct {
 	OneOf    []string              `json:"oneOf,omitempty"`
 
 	Size bool `json:"-"` // a smaller value makes a smaller run
+
+	demand bool // see [Demand]
 }
+
+// Demand marks a parameter with which a user asks more of the system than it promises. A correct system may then fail, so
+// no search draws a value for it.
+func Demand(p Parameter) Parameter {
+	p.demand = true
+	return p
+}
+
+// IsDemand reports whether [Demand] has marked a parameter.
+func IsDemand(p Parameter) bool { return p.demand }
 
 // A Range is an interval that includes both ends.
 type Range[T any] struct {

@@ -37,6 +37,9 @@ func (a anyInput) draw(config runner.Config) runner.Config {
 		if p.Default == "" && p.OneOf == nil {
 			continue // a Setup decides this size, and nothing says which others its world can bear
 		}
+		if runner.IsDemand(p) {
+			continue
+		}
 		value := anyValue(p, config.Seed)
 		if p.ID == "faults" && !a.hunt.Scenario.General() {
 			value = cmp.Or(withoutRequests[value], value)
