@@ -15,6 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/jsonfile"
+	"seedbed.example/internal/base/textfile"
 	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/replayer"
@@ -288,10 +289,12 @@ func TestSaveUsesOneFileForEachRun(t *testing.T) {
 func FuzzReadRepro(f *testing.F) {
 	f.Add(text(f, example()))
 	f.Add(`{"seedbed-repro":1,"scenario":"raft","plan":[],"traceHash":"0000000000000001"}`)
+	f.Add("{\x00\x00}")
 	f.Fuzz(func(t *testing.T, in string) {
 		repro, err := store.ReadRepro(strings.NewReader(in))
 		if err != nil {
-			if !strings.HasPrefix(err.Error(), "line ") {
+			_, noText := textfile.ReadAll(strings.NewReader(in), "the repro file", runspec.MaxBytes)
+			if noText == nil && !strings.HasPrefix(err.Error(), "line ") { // only a text has lines
 				t.Fatalf("no line number in %q", err)
 			}
 			return
