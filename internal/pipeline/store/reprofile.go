@@ -42,7 +42,7 @@ func OpenRepro(path string) (*Repro, error) {
 	return repro, nil
 }
 
-// ReadRepro reads a repro. Errors include the line.
+// ReadRepro reads a repro. Errors include the line, unless the input is no text at all.
 func ReadRepro(in io.Reader) (*Repro, error) {
 	data, err := textfile.ReadAll(in, "the repro file", runspec.MaxBytes)
 	if err != nil {

@@ -292,9 +292,15 @@ func FuzzReadRepro(f *testing.F) {
 	f.Add("{\x00\x00}")
 	f.Fuzz(func(t *testing.T, in string) {
 		repro, err := store.ReadRepro(strings.NewReader(in))
+		_, noText := textfile.ReadAll(strings.NewReader(in), "the repro file", runspec.MaxBytes)
+		if noText != nil { // only a text has lines
+			if err == nil || err.Error() != noText.Error() {
+				t.Fatalf("got the error %v, want %v", err, noText)
+			}
+			return
+		}
 		if err != nil {
-			_, noText := textfile.ReadAll(strings.NewReader(in), "the repro file", runspec.MaxBytes)
-			if noText == nil && !strings.HasPrefix(err.Error(), "line ") { // only a text has lines
+			if !strings.HasPrefix(err.Error(), "line ") {
 				t.Fatalf("no line number in %q", err)
 			}
 			return
