@@ -124,16 +124,8 @@ func changes(v *thing) []func() {
 	return all
 }
 
-func fingerprint(v any) (print digest, ok bool) {
-	print, values := new(fingerprinter).fingerprint(v)
-	return print, values <= fingerprintValues
-}
-
-func mustFingerprint(t interface{ Fatalf(string, ...any) }, v any) digest {
-	print, ok := fingerprint(v)
-	if !ok {
-		t.Fatalf("%v is too large", v)
-	}
+func fingerprint(v any) digest {
+	print, _ := new(fingerprinter).fingerprint(v)
 	return print
 }
 
@@ -141,14 +133,14 @@ func TestFingerprintDependsOnEveryPartOfTheValue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := drawThing(t, 2)
 		c := copyOf(v)
-		want := mustFingerprint(t, v)
-		if got := mustFingerprint(t, c); got != want {
+		want := fingerprint(v)
+		if got := fingerprint(c); got != want {
 			t.Fatalf("fingerprint %v, that of a copy is %v", want, got)
 		}
 		places := changes(c)
 		place := rapid.IntRange(0, len(places)-1).Draw(t, "place")
 		places[place]()
-		if got := mustFingerprint(t, c); got == want {
+		if got := fingerprint(c); got == want {
 			t.Fatalf("change %d of %d does not change the fingerprint", place, len(places))
 		}
 	})
@@ -157,7 +149,7 @@ func TestFingerprintDependsOnEveryPartOfTheValue(t *testing.T) {
 func TestFingerprintsOfNilAndEmptyValuesDiffer(t *testing.T) {
 	seen := make(map[digest]any)
 	for _, v := range []any{nil, []int(nil), []int{}, [0]int{}, map[int]int(nil), map[int]int{}, (*int)(nil), new(int), 0, uint(0), "", false, []string{""}, [][]int{nil}, [][]int{{}}} {
-		print := mustFingerprint(t, &v)
+		print := fingerprint(&v)
 		if other, ok := seen[print]; ok {
 			t.Errorf("%#v and %#v have the same fingerprint", other, v)
 		}
@@ -170,46 +162,83 @@ func TestFingerprintOfCyclicValue(t *testing.T) {
 	v.next, v.table["self"], v.inside = v, v, []any{v}
 	w := &thing{table: make(map[string]*thing)}
 	w.next, w.table["self"], w.inside = w, w, []any{w}
-	if mustFingerprint(t, v) != mustFingerprint(t, w) {
+	if fingerprint(v) != fingerprint(w) {
 		t.Error("equal values have different fingerprints")
 	}
 	w.small++
-	if mustFingerprint(t, v) == mustFingerprint(t, w) {
+	if fingerprint(v) == fingerprint(w) {
 		t.Error("a change does not change the fingerprint")
 	}
 }
 
-// The result must not depend on the order of map entries.
-func TestLargeValueHasNoFingerprint(t *testing.T) {
-	deep := &thing{}
-	for range fingerprintDepth + 1 {
+func TestFingerprintDependsOnEveryPartOfALargeValue(t *testing.T) {
+	ballast := make([]byte, 8*fingerprintValues+8)
+	rapid.Check(t, func(t *rapid.T) {
+		v := drawThing(t, 2)
+		var large any = []any{ballast, v}
+		want := fingerprint(large)
+		if got := fingerprint(large); got != want {
+			t.Fatalf("the fingerprint was %v, and is now %v", want, got)
+		}
+		places := changes(v)
+		place := rapid.IntRange(0, len(places)-1).Draw(t, "place")
+		places[place]()
+		if fingerprint(large) == want {
+			t.Fatalf("change %d of %d does not change the fingerprint", place, len(places))
+		}
+	})
+}
+
+func TestNoValueIsTooLargeForAFingerprint(t *testing.T) {
+	end := &thing{}
+	deep, shared := end, end
+	for range 100 * fingerprintDepth {
 		deep = &thing{next: deep}
 	}
-	wide := make(map[int][]int)
+	for range 100 { // it has 2^100 paths
+		shared = &thing{next: shared, inside: shared}
+	}
+	wide := make(map[int]map[int][]int)
 	for i := range 1000 {
-		wide[i] = make([]int, i)
+		wide[i] = map[int][]int{0: make([]int, i)}
 	}
-	for _, v := range []any{deep, wide, make([]byte, 8*fingerprintValues+8)} {
-		for range 10 {
-			if _, ok := fingerprint(v); ok {
-				t.Errorf("the %T has a fingerprint", v)
-			}
+	data := make([]byte, 3<<20)
+	text := unsafe.String(&data[0], len(data))
+	entries := make([]*int, 2*fingerprintValues)
+	for i := range entries {
+		entries[i] = new(i)
+	}
+	for name, c := range map[string]struct {
+		value  any
+		change func()
+	}{
+		"a long chain":       {deep, func() { end.small++ }},
+		"shared objects":     {shared, func() { end.small++ }},
+		"maps":               {wide, func() { wide[500][0][77]++ }},
+		"bytes":              {data, func() { data[len(data)/2+1]++ }},
+		"one text, repeated": {slices.Repeat([]string{text}, 100_000), func() { data[len(data)-1]++ }},
+		"pointers in order":  {entries, func() { entries[7], entries[8] = entries[8], entries[7] }},
+	} {
+		before := fingerprint(c.value)
+		if fingerprint(c.value) != before {
+			t.Errorf("%s: the fingerprint changes by itself", name)
 		}
-	}
-	if _, ok := fingerprint(make([]byte, 4*fingerprintValues)); !ok {
-		t.Error("a value of half the limit has no fingerprint")
+		c.change()
+		if fingerprint(c.value) == before {
+			t.Errorf("%s: a change does not change the fingerprint", name)
+		}
 	}
 }
 
 // Printing a time fills a cache of its location.
 func TestFingerprintIgnoresCacheOfLocation(t *testing.T) {
 	at := time.Unix(1, 0)
-	want := mustFingerprint(t, at)
+	want := fingerprint(at)
 	_ = at.String()
-	if got := mustFingerprint(t, at); got != want {
+	if got := fingerprint(at); got != want {
 		t.Error("printing a time changes its fingerprint")
 	}
-	if mustFingerprint(t, at.Add(1)) == want || mustFingerprint(t, at.UTC()) == want {
+	if fingerprint(at.Add(1)) == want || fingerprint(at.UTC()) == want {
 		t.Error("another time has the same fingerprint")
 	}
 }
@@ -220,9 +249,9 @@ func TestFingerprintIgnoresCacheOfProtocolBuffers(t *testing.T) {
 		sizeCache int32
 	}
 	m := &message{text: "x"}
-	before, _ := fingerprint(m)
+	before := fingerprint(m)
 	m.sizeCache = 3
-	if after, _ := fingerprint(m); after != before {
+	if after := fingerprint(m); after != before {
 		t.Error("the fingerprint of a message changes when its size is known")
 	}
 }
@@ -255,9 +284,9 @@ func TestFingerprintLooksIntoInterfaces(t *testing.T) {
 		&n, wrapped{&n}, [1]*int{&n}, [2]*int{nil, &n}, map[int]*int{0: &n}, map[*int]int{&n: 0}, []any{wrapped{&n}},
 		holder{counted{&n}}, holder{&counted{&n}},
 	} {
-		before := mustFingerprint(t, v)
+		before := fingerprint(v)
 		n++
-		if mustFingerprint(t, v) == before {
+		if fingerprint(v) == before {
 			t.Errorf("a change does not change the fingerprint of a %T", v)
 		}
 	}
@@ -277,10 +306,10 @@ func TestFingerprintIgnoresPadding(t *testing.T) {
 		flag bool
 	}, 2)
 	values := []any{inner, trailing}
-	before := mustFingerprint(t, values)
+	before := fingerprint(values)
 	*(*byte)(unsafe.Add(unsafe.Pointer(&inner[0].flag), 1)) = 1
 	*(*byte)(unsafe.Add(unsafe.Pointer(&trailing[0].flag), 1)) = 1
-	if mustFingerprint(t, values) != before {
+	if fingerprint(values) != before {
 		t.Error("the fingerprint depends on the bytes between fields")
 	}
 }
@@ -288,10 +317,10 @@ func TestFingerprintIgnoresPadding(t *testing.T) {
 func TestFingerprintDependsOnEachByte(t *testing.T) {
 	for size := range 50 {
 		data := make([]byte, size)
-		before := mustFingerprint(t, data)
+		before := fingerprint(data)
 		for i := range data {
 			data[i] = 1
-			if mustFingerprint(t, data) == before {
+			if fingerprint(data) == before {
 				t.Errorf("byte %d of %d does not count", i, size)
 			}
 			data[i] = 0

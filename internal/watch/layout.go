@@ -6,6 +6,8 @@ import (
 	"sync"
 	"time"
 	"unsafe"
+
+	"seedbed.example/internal/engine"
 )
 
 // A layout says where the parts of a type lie in memory. Asking package reflect that for each value would make
@@ -64,7 +66,13 @@ func (l *layout) isDense() bool {
 	return len(l.parts) == 1 && l.parts[0].kind == plain && l.parts[0].size == l.size
 }
 
-var locationType = reflect.TypeFor[*time.Location]()
+// isOpaque reports whether a type of pointer leads to something that changes all the time, and that is no data of a message.
+// A message between nodes can have a handle of the simulator, such as the Env of its sender.
+func isOpaque(pointer reflect.Type) bool {
+	target := pointer.Elem()
+	return target == reflect.TypeFor[time.Location]() || target == reflect.TypeFor[engine.Actor]() ||
+		target.ConvertibleTo(reflect.TypeFor[engine.World]()) || target.ConvertibleTo(reflect.TypeFor[engine.Process]())
+}
 
 // add adds the parts of a value that lies at an offset.
 func (l *layout) add(t reflect.Type, offset uintptr) {
@@ -82,7 +90,7 @@ func (l *layout) add(t reflect.Type, offset uintptr) {
 		l.addPlain(offset, p.size)
 	case p.kind == reflect.String, p.kind == reflect.Interface:
 		l.parts = append(l.parts, p)
-	case p.kind == reflect.Array, p.kind == reflect.Slice, p.kind == reflect.Map, p.kind == reflect.Pointer && t != locationType:
+	case p.kind == reflect.Array, p.kind == reflect.Slice, p.kind == reflect.Map, p.kind == reflect.Pointer && !isOpaque(t):
 		p.element = t.Elem()
 		l.parts = append(l.parts, p)
 	default:

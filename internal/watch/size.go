@@ -52,7 +52,7 @@ func (f followed) sizeBehind(v reflect.Value) (bytes int) {
 	if v.Kind() == reflect.Slice {
 		memory.length = v.Len()
 	}
-	if v.IsNil() || v.Type() == locationType || f[memory] {
+	if v.IsNil() || v.Kind() == reflect.Pointer && isOpaque(v.Type()) || f[memory] {
 		return 0
 	}
 	f[memory] = true
