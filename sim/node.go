@@ -90,9 +90,10 @@ type Env interface {
 	// that it gives up the current one. Explanations of a run show who had which
 	// role, which they could not reliably guess from the log. No check uses roles.
 	Role(format string, args ...any)
-	// Halt ends the node's process, as log.Fatal would: it does not return. What
-	// the node has not synced is lost, as in a crash. A supervisor
-	// starts the node again after [Options.RestartAfter].
+	// Halt ends the node's process, as log.Fatal would: it does not return. A
+	// supervisor starts the node again after [Options.RestartAfter]. The page cache
+	// stays, so the next process reads data that was never synced, or whose sync has
+	// failed. A later crash can lose that data.
 	Halt(reason error)
 
 	// Always asserts that a property holds now. If ok is false, that is a

@@ -94,7 +94,7 @@ func (b *backlog) before(in *input) *input {
 		in = urgent
 	}
 	for _, earlier := range b.owed {
-		if earlier.precedes(in) {
+		if b.precedes(earlier, in) {
 			return earlier
 		}
 	}
@@ -102,8 +102,9 @@ func (b *backlog) before(in *input) *input {
 }
 
 // precedes reports whether a message is ahead of another on a link that keeps their order.
-func (in *input) precedes(other *input) bool {
-	return in.ordered && other.ordered && in.order < other.order && in.packet.From.Node() == other.packet.From.Node()
+func (b *backlog) precedes(in, other *input) bool {
+	isEarlier := in.ordered && other.ordered && in.order < other.order && in.packet.From.Node() == other.packet.From.Node()
+	return isEarlier && b.actor.World().HoldsUp(in.packet.Ref, other.packet.Ref)
 }
 
 // take notes that the node handles an input.
@@ -116,7 +117,7 @@ func (b *backlog) take(in *input, mayDuplicate bool) {
 		return
 	}
 	for _, earlier := range b.messages {
-		if earlier.precedes(in) {
+		if b.precedes(earlier, in) {
 			earlier.closed = true
 		}
 	}

@@ -41,7 +41,9 @@ func (s Messages) Deliver(m Message) error {
 	if err != nil {
 		return err
 	}
-	if s.keepsOrder(e) && s.onLink(m)[0] != e {
+	link := s.onLink(m)
+	holdsUp := func(earlier engine.Arrival) bool { return w.HoldsUp(earlier.Ref, e.Ref) }
+	if s.keepsOrder(e) && slices.ContainsFunc(link[:slices.Index(link, e)], holdsUp) {
 		return errors.New("the link delivers in order, and an older message is in flight")
 	}
 	w.Withdraw(e)

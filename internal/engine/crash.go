@@ -72,7 +72,7 @@ func (w *World) Up(id NodeID) bool { return w.Actor(id).Up }
 // events that wait for it, and its disk may lose writes that were not synced. If
 // it is handling an event, it finishes that first; only [World.CrashAt] can
 // interrupt a handler. Crashing a node that is down cancels its restart. A
-// node that was killed, or whose program has exited, is still powered, and crashes like any other.
+// node that was killed or has halted is still powered, and crashes like any other.
 func (w *World) Crash(id NodeID) {
 	a := w.Actor(id)
 	switch {
@@ -154,8 +154,8 @@ func (w *World) CancelCrashes(id NodeID) {
 func (a *Actor) die(at time.Duration, kind TraceEventKind, reason string) (crash uint64) {
 	w := a.world
 	w.hash.add(uint64(at), uint64(a.id)<<48|2)
-	name, killed := string(kind), kind == killEvent
-	if killed {
+	name := string(kind)
+	if kind == killEvent {
 		kind = HaltEvent
 	}
 	crash = w.Record(at, kind, w.current.cause, a.id, 0, name, reason)
@@ -169,12 +169,13 @@ func (a *Actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 		a.Exits++
 		return crash
 	}
-	machine := a.HasKernel()
-	if machine {
+	if a.HasKernel() {
 		a.Guest.PowerOff()
+	} else {
+		w.network.CloseConnections(int(a.id))
 	}
 	a.incarnation++
-	a.Cached = killed
+	a.Cached = kind == HaltEvent // only the process has ended
 	for a.inbox.len() > 0 {
 		e := a.inbox.pop()
 		if e.kind == deliverEntry {
@@ -183,14 +184,12 @@ func (a *Actor) die(at time.Duration, kind TraceEventKind, reason string) (crash
 			w.timers.values[e.ref].done()
 		}
 	}
-	if a.disk != nil && !killed && !(machine && kind == HaltEvent) { // what a program has written when it exits stays
+	if a.disk != nil && !a.Cached {
 		cause := w.current.cause
 		w.current.cause = crash
 		a.disk.Crash()
 		w.current.cause = cause
-		if kind == CrashEvent {
-			w.Tell(Event{Kind: DiskCrashed, Actor: a, Time: at})
-		}
+		w.Tell(Event{Kind: DiskCrashed, Actor: a, Time: at})
 	}
 	if p := a.Process; p != nil {
 		a.Process = nil

@@ -127,9 +127,6 @@ func (a *Actor) onDisk(operation string, reach Reach, do func()) {
 	}
 }
 
-// Settled lets package wal skip a sync, as on a disk that is not watched.
-func (d watchedDisk) Settled() bool { return d.a.disk.Settled() }
-
 func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
 	if err != nil {
 		return nil, err

@@ -37,9 +37,6 @@ func (w *World) KillAt(at time.Duration, id NodeID) { w.plan(plannedEnd{max(at, 
 func (a *Actor) kill(at time.Duration) {
 	w := a.world
 	event := a.die(at, killEvent, "SIGKILL")
-	if a.disk != nil {
-		a.disk.Kill()
-	}
 	if a.HasKernel() {
 		cause := w.current.cause
 		w.current.cause = event

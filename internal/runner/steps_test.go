@@ -29,18 +29,24 @@ type audit struct {
 	world           *sim.World
 	letters         []*letter
 	starts          map[sim.NodeID]int
-	lastUp          [4]time.Duration      // of each server
-	lastSeen        map[[2]sim.NodeID]int // the number of the last letter on each link
+	lastUp          [4]time.Duration   // of each server
+	lastSeen        map[connection]int // the number of the last letter
 	healed, checked bool
 	seen            map[string]bool // the faults that it has noticed
 }
 
+// A connection lasts as long as the process of its sender.
+type connection struct {
+	from, to sim.NodeID
+	start    int // of the sender
+}
+
 type letter struct {
 	number, copies int
-	to             sim.NodeID
-	sent           time.Duration
-	hops           int
-	left           bool // no crash has come before its send
+	connection
+	sent time.Duration
+	hops int
+	left bool // no crash has come before its send
 }
 
 // The latencies of the audit's network.
@@ -58,7 +64,7 @@ func (a *audit) fault(kind string, happened, allowed bool) {
 }
 
 func (a *audit) build(w *sim.World) runner.Setup {
-	a.world, a.starts, a.lastSeen = w, make(map[sim.NodeID]int), make(map[[2]sim.NodeID]int)
+	a.world, a.starts, a.lastSeen = w, make(map[sim.NodeID]int), make(map[connection]int)
 	w.Network().SetLatency(network.Uniform(fastest, slowest))
 	if a.ordered {
 		w.Network().Impose(network.Condition{Ordered: true})
@@ -73,7 +79,7 @@ func (a *audit) build(w *sim.World) runner.Setup {
 	setup.Heal = func([]sim.NodeID) { a.healed = true }
 	setup.Check = a.check
 	setup.Workload = runner.Workload{Clients: 1, Operations: 4, Client: func(c *runner.Client) {
-		c.Each(func(int) { a.post(c.Send, 1, 1) })
+		c.Each(func(int) { a.post(c.Send, c.ID(), 1, 1) })
 		c.AwaitHeal()
 		c.Sleep(50 * time.Millisecond)
 	}}
@@ -106,8 +112,8 @@ func (a *audit) check() (checkers.Verdict, []checkers.Violation) {
 	return checkers.Holds, nil
 }
 
-func (a *audit) post(send func(sim.NodeID, sim.Message), to sim.NodeID, hops int) {
-	l := &letter{number: len(a.letters), to: to, sent: a.world.Now(), hops: hops}
+func (a *audit) post(send func(sim.NodeID, sim.Message), from, to sim.NodeID, hops int) {
+	l := &letter{number: len(a.letters), connection: connection{from, to, a.starts[from]}, sent: a.world.Now(), hops: hops}
 	a.letters = append(a.letters, l)
 	send(to, l.number) // and not the letter, which changes
 	l.left = true
@@ -146,7 +152,7 @@ func (n *auditor) expire(timer int) {
 	n.fault("pause", n.world.Now() > n.reached, n.mayPause())
 	n.set(timer)
 	for _, to := range n.world.Servers() {
-		n.post(n.env.Send, to, timer)
+		n.post(n.env.Send, n.env.ID(), to, timer)
 	}
 }
 
@@ -169,12 +175,11 @@ func (n *auditor) Receive(from sim.NodeID, m sim.Message) {
 	}
 	n.fault("delay", took > slowest, n.allows("delay") && took <= cmp.Or(n.setup.MaxDelay, time.Hour))
 
-	link := [2]sim.NodeID{from, l.to}
-	n.fault("reordering", l.number < n.lastSeen[link], !n.ordered)
-	n.lastSeen[link] = l.number
+	n.fault("reordering", l.number < n.lastSeen[l.connection], !n.ordered)
+	n.lastSeen[l.connection] = l.number
 	if l.hops > 0 {
 		n.set(1)
-		n.post(n.env.Send, l.to%3+1, 0)
+		n.post(n.env.Send, n.env.ID(), l.to%3+1, 0)
 	}
 }
 

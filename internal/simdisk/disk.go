@@ -55,7 +55,6 @@ type journal struct {
 	changes   int          // number of changes of metadata so far
 	committed int          // how many of them are durable
 	expected  int          // how many probably are: see expectCommit
-	inherited int          // how many there were at the last kill
 	expiring  int          // how many there were at the last WriteBack
 }
 

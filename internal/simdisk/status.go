@@ -5,9 +5,6 @@ import (
 	"time"
 )
 
-// Settled reports whether the disk is known to have no unsynced names from an earlier process.
-func (d *Disk) Settled() bool { return len(d.unsynced) == 0 || d.unsynced[0].number >= d.inherited }
-
 // ObserveOperations is [Disk.Observe] with all facts. Data is valid only during the call.
 func (d *Disk) ObserveOperations(f func(Operation)) { d.observe = f }
 
@@ -26,9 +23,6 @@ func (d *Disk) Opened() bool { return d.opened }
 
 // Damaged reports whether a crash or a full disk has ever left only a part of a write.
 func (d *Disk) Damaged() bool { return d.damaged }
-
-// Kill notes that the process has ended, but not the machine.
-func (d *Disk) Kill() { d.inherited = d.changes }
 
 // LostSector reports whether a sector has become unreadable at some time.
 func (d *Disk) LostSector() bool { return d.lostSector }

@@ -45,6 +45,7 @@ type link struct {
 	selects bool          // it has conditions for only some message types
 	free    time.Duration // when all messages so far will have been sent, with limited bandwidth
 	last    time.Duration // when the last message arrives that must keep its order
+	before  time.Duration // the value of last before the latest message
 
 	from, to int
 }

@@ -59,7 +59,7 @@ func TestServerHaltsIfSnapshotIsMissing(t *testing.T) {
 	}
 }
 
-// A server halts after a disk error, and restarts with what is durable.
+// A server halts after a disk error. What it finds in the page cache when it restarts must survive a crash.
 func TestServerHaltsOnFailedSync(t *testing.T) {
 	r := newRig(t, 3, nil)
 	r.Disk(1).SetConditions(storage.Conditions{SyncFailure: choice.Always, Lose: choice.Always})
@@ -67,5 +67,9 @@ func TestServerHaltsOnFailedSync(t *testing.T) {
 	expect(t, "up", r.Up(1), false)
 	r.Disk(1).SetConditions(protocoltest.LoseUnsynced)
 	r.RunFor(engine.DefaultRestartAfter)
-	expect(t, "log", r.terms(), nil)
+	expect(t, "log after the restart", r.terms(), []uint64{1})
+	r.Crash(1)
+	r.Restart(1)
+	r.RunFor(time.Millisecond)
+	expect(t, "log after a crash", r.terms(), []uint64{1})
 }

@@ -19,6 +19,8 @@
 //     synced, so nobody relies on it.
 //   - Restart of the process only: data may be written or renamed but not synced.
 //     What Open and [Load] return is durable.
+//   - Restart after a failed sync: the page cache has records that the disk lacks.
+//     Open writes the log again before it syncs.
 //   - Crash during [Log.Replace]: either the old or the new log is on disk.
 //   - Corruption: checksums detect changed bits, and distinguish them from torn
 //     writes. Open returns [ErrCorrupt].

@@ -27,7 +27,8 @@ type Log struct {
 // records. The returned records are durable.
 func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, error) {
 	l := &Log{disk: disk, name: name, synced: true, buffer: make([]byte, 0, 256)}
-	if err := syncInherited(disk); err != nil {
+	// An earlier process may have ended between a rename and the sync of the directory.
+	if err := disk.SyncDir(); err != nil {
 		return nil, nil, l.failed(err)
 	}
 	file, err := disk.Open(name)
@@ -55,7 +56,11 @@ func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, er
 			return nil, nil, err
 		}
 	}
-	// The data may have been written but not synced before the restart.
+	// An earlier process may have written records without syncing them. If its sync has failed, Linux has marked their
+	// pages as clean, and no later sync would write them. Only writing them again makes sure that they are on the disk.
+	if _, err := file.WriteAt(data[:end], 0); err != nil {
+		return nil, nil, l.failed(err)
+	}
 	l.synced = false
 	return l, records, l.Sync()
 }

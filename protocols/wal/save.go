@@ -17,10 +17,11 @@ func Save(disk storage.Disk, name string, payload []byte) error {
 	return nil
 }
 
-// Load returns the record that [Save] has written, or nil if there is none. A file is
-// synced before it gets its name, so an incomplete one is corrupt, not torn.
+// Load returns the record that [Save] has written, or nil if there is none. The result is
+// durable. A file is synced before it gets its name, so an incomplete one is corrupt, not torn.
 func Load(disk storage.Disk, name string) (payload []byte, err error) {
-	if err := syncInherited(disk); err != nil {
+	// An earlier process may have ended between a rename and the sync of the directory.
+	if err := disk.SyncDir(); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	file, err := disk.Open(name)
@@ -39,13 +40,4 @@ func Load(disk storage.Disk, name string) (payload []byte, err error) {
 		return nil, fmt.Errorf("%s: %w", name, ErrCorrupt)
 	}
 	return payload, nil
-}
-
-// syncInherited syncs the directory, since an earlier process may have been killed between a rename and that sync. A
-// simulated disk knows when it has not, and then this takes no time and makes no choice, so saved runs stay the same.
-func syncInherited(disk storage.Disk) error {
-	if simulated, ok := disk.(interface{ Settled() bool }); ok && simulated.Settled() {
-		return nil
-	}
-	return disk.SyncDir()
 }
