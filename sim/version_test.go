@@ -3,6 +3,10 @@ package sim_test
 import (
 	"errors"
 	"fmt"
+	"math"
+	"math/big"
+	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -45,16 +49,6 @@ func numberedPut() sim.Message {
 	return Put{1}
 }
 
-func privatePut() sim.Message {
-	type Put struct{ Inner []struct{ key string } }
-	return Put{}
-}
-
-func loosePut() sim.Message {
-	type Put struct{ Key any }
-	return Put{}
-}
-
 func TestMessagesBetweenVersions(t *testing.T) {
 	type Ping struct{ n int }
 	codec := func(decoded sim.Message, err error) func(old, next *sim.Version) {
@@ -78,8 +72,6 @@ func TestMessagesBetweenVersions(t *testing.T) {
 		"of a listed type": {sent: Ping{1}, want: Ping{1}},
 		"unknown":          {sent: "text", violation: "a (version 0) can't read string from client (version 1): its Version.Messages has no type named string"},
 		"of another shape": {sent: numberedPut(), violation: "cannot unmarshal number"},
-		"unexported":       {sent: privatePut(), violation: "JSON would lose the unexported field .key"},
-		"with an any":      {sent: loosePut(), violation: "JSON would lose the type of the value"},
 		"codec":            {sent: newPut("k", 5), want: "decoded", change: codec("decoded", nil)},
 		"codec ignores":    {sent: newPut("k", 5), change: codec(nil, nil)},
 		"codec fails":      {sent: newPut("k", 5), violation: "bad tag", change: codec(nil, errors.New("bad tag"))},
@@ -107,6 +99,67 @@ func TestMessagesBetweenVersions(t *testing.T) {
 			}
 		})
 	}
+}
+
+// sendAcrossVersions sends a value in a message whose type is another one in the version of the receiver. It returns the value
+// that arrives, and the violations.
+func sendAcrossVersions[T any](value T) (arrived any, found []sim.Violation) {
+	type Put struct{ Value T }
+	sent := Put{value}
+	var sample sim.Message
+	{
+		type Put struct{ Value T }
+		sample = Put{}
+	}
+	w := sim.NewWorld(sim.Options{})
+	defer w.Close()
+	var got []sim.Message
+	start := func() sim.Node { return &recipient{got: &got} }
+	a := w.AddVersions("a", sim.Version{New: start, Messages: []sim.Message{sample}}, sim.Version{New: start, Messages: []sim.Message{sent}})
+	w.Go("client", func(p *sim.Process) { p.Send(a, sent) })
+	w.RunFor(time.Second)
+	if len(got) > 0 {
+		arrived = reflect.ValueOf(got[0]).Field(0).Interface()
+	}
+	return arrived, w.Violations()
+}
+
+func arrivesUnchanged[T any](t *testing.T, value T) {
+	t.Helper()
+	arrived, found := sendAcrossVersions(value)
+	if !reflect.DeepEqual(arrived, any(value)) || len(found) > 0 {
+		t.Errorf("%#v arrives as %#v: %v", value, arrived, found)
+	}
+}
+
+func needsCodec[T any](t *testing.T, value T, why string) {
+	t.Helper()
+	arrived, found := sendAcrossVersions(value)
+	asks := regexp.MustCompile(why + `.*: set Version\.Encode`)
+	if arrived != nil || len(found) != 1 || found[0].Checker != "unsupported" || !asks.MatchString(found[0].Message) {
+		t.Errorf("%#v arrives as %#v: %v", value, arrived, found)
+	}
+}
+
+func TestJSONKeepsAMessageOrAsksForACodec(t *testing.T) {
+	arrivesUnchanged(t, "<ü>\x00")
+	arrivesUnchanged(t, []byte{0xff})
+	arrivesUnchanged(t, uint64(math.MaxUint64))
+	arrivesUnchanged(t, map[int][]*string{1: {new("a"), nil}})
+	arrivesUnchanged(t, time.Unix(5, 0).UTC())
+	arrivesUnchanged(t, *big.NewInt(7))
+	arrivesUnchanged[error](t, nil)
+	arrivesUnchanged[any](t, "text")
+
+	needsCodec(t, "\xff", "Value that are not UTF-8")
+	needsCodec(t, map[int][]*string{1: {new("\xc3")}}, "Value that are not UTF-8")
+	needsCodec(t, map[string]int{"\xff": 1}, "a key of")
+	needsCodec(t, []struct{ key string }{{"k"}}, `the unexported field .*\.Value\.key`)
+	needsCodec[any](t, 7, "the type of the value in")
+	needsCodec(t, errors.New("no"), "can't carry")
+	needsCodec(t, math.NaN(), "can't carry")
+	needsCodec(t, map[struct{ N int }]int{{1}: 1}, "can't carry")
+	needsCodec(t, new((*int)(nil)), "the value of")
 }
 
 func TestClientGetsAnswersInItsOwnVersion(t *testing.T) {

@@ -1,13 +1,12 @@
 package host
 
 import (
-	"encoding"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/engine"
 )
 
@@ -63,6 +62,9 @@ func (w *Host) translate(p *engine.Packet) (m engine.Message, readable bool) {
 
 	m, err := transcode(p.Message, &writers[from], &readers[to])
 	switch {
+	case errors.Is(err, errNeedsCodec): // which says nothing about the code
+		w.Violate(string(reason.Unsupported), "needs a codec", "%s (version %d) sends %s to %s (version %d), and %v",
+			sender.Name, from, p.Kind.Full, receiver.Name, to, err)
 	case err != nil:
 		w.Violate("versions", p.Kind.Name, "%s (version %d) can't read %s from %s (version %d): %v",
 			receiver.Name, to, p.Kind.Full, sender.Name, from, err)
@@ -107,46 +109,5 @@ func transcode(m engine.Message, writer, reader *Version) (engine.Message, error
 	if i < 0 {
 		return nil, fmt.Errorf("its Version.Messages has no type named %s. If that version ignores unknown messages, add %T there", name, m)
 	}
-	lost := lostInJSON(reflect.TypeOf(m), nil)
-	if lost != "" {
-		return nil, fmt.Errorf("JSON would lose %s: set Version.Encode and Version.Decode", lost)
-	}
-	data, err := json.Marshal(m)
-	if err != nil {
-		return nil, err
-	}
-	decoded := reflect.New(reflect.TypeOf(reader.Messages[i]))
-	err = json.Unmarshal(data, decoded.Interface())
-	return decoded.Elem().Interface(), err
-}
-
-// lostInJSON names a part of a type that package json would drop or change without an error, or returns "". Outer has the
-// types that contain it.
-func lostInJSON(t reflect.Type, outer []reflect.Type) string {
-	pointer := reflect.PointerTo(t)
-	hasOwnFormat := pointer.Implements(reflect.TypeFor[json.Marshaler]()) || pointer.Implements(reflect.TypeFor[encoding.TextMarshaler]())
-	if hasOwnFormat || slices.Contains(outer, t) {
-		return ""
-	}
-	outer = append(outer, t)
-	switch t.Kind() {
-	case reflect.Interface:
-		return "the type of the value in an " + t.String()
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
-		return lostInJSON(t.Elem(), outer)
-	case reflect.Struct:
-		for field := range t.Fields() {
-			if field.Tag.Get("json") == "-" {
-				continue
-			}
-			if !field.IsExported() && !field.Anonymous {
-				return "the unexported field " + t.Name() + "." + field.Name
-			}
-			lost := lostInJSON(field.Type, outer)
-			if lost != "" {
-				return lost
-			}
-		}
-	}
-	return ""
+	return convertByJSON(m, reflect.TypeOf(reader.Messages[i]))
 }
