@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/faults"
+	"seedbed.example/internal/record"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim"
 )
@@ -150,35 +151,51 @@ func TestCoreIsJudgedAfterAnAction(t *testing.T) {
 		client, action func(*sim.Process)
 		change         func(*sim.World, *runner.Setup)
 		fault          faults.Fault
-		fails, excused bool // in some runs
+		fails          string // the checker that fails some runs, or ""
 	}{
-		"a deaf server holds up the core":     {needsA, nothing, plain, deafC, true, true}, // excused if a is outside
-		"or keeps it from being done":         {nothing, nothing, noDeafPeer, deafC, true, false},
-		"the groups lack a needed server":     {needsC, nothing, grouped, downC, true, false},
-		"the action may have changed quorums": {needsC, nothing, plain, downC, false, true},
-		"and a client does not wait long":     {impatient, nothing, plain, downC, false, true},
-		"a backup of the server":              {nothing, needsC, plain, downC, false, false},
-		"a backup with RestDown":              {nothing, needsC, restDown, downC, false, false},
-		"a backup with Heal":                  {nothing, needsC, healsOnce, downC, false, true},
-		"a client waits for the backup":       {needsC, needsC, grouped, downC, false, true},
+		"a deaf server holds up the core":    {needsA, nothing, plain, deafC, "liveness"},
+		"or keeps it from being done":        {nothing, nothing, noDeafPeer, deafC, "liveness"},
+		"the groups lack a needed server":    {needsC, nothing, grouped, downC, "liveness"},
+		"a majority is not enough":           {needsC, nothing, plain, downC, "liveness"},
+		"and a client does not wait long":    {impatient, nothing, plain, downC, "always"},
+		"a backup of the server":             {nothing, needsC, plain, downC, ""},
+		"a backup with RestDown":             {nothing, needsC, restDown, downC, ""},
+		"a backup with Heal":                 {nothing, needsC, healsOnce, downC, ""},
+		"an impatient backup with Heal":      {nothing, impatient, healsOnce, downC, ""},
+		"a client hangs beside the backup":   {needsC, needsC, grouped, downC, "liveness"},
+		"and does so if there is a Heal too": {needsC, needsC, healsOnce, downC, "liveness"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := pingers(c.client, c.action, c.change)
-			var fails, excused bool
+			fails := ""
 			for seed := range uint64(20) {
 				r := mustRun(t, s, runner.Config{Seed: seed, Plan: faults.Plan{{Fault: c.fault}, actAt(time.Millisecond, "act")}})
 				if r.Verdict != checkers.Holds {
-					fails = true
-					if r.Violations[0].Checker != "liveness" {
-						t.Errorf("seed %d: %v", seed, r.Violations)
-					}
+					fails = r.Violations[0].Checker
 				}
-				excused = excused || strings.Contains(strings.Join(r.Evidence().Omissions, ""), "whether the core makes progress alone")
 			}
-			if fails != c.fails || excused != c.excused {
-				t.Errorf("some runs fail: %v, and some are excused: %v; want %v and %v", fails, excused, c.fails, c.excused)
+			if fails != c.fails {
+				t.Errorf("runs fail with %q, want %q", fails, c.fails)
 			}
 		})
+	}
+}
+
+func TestReportOfAHangAfterAnActionAsksForGroups(t *testing.T) {
+	s := pingers(func(p *sim.Process) { awaitStatus(p, 3) }, func(*sim.Process) {}, func(*sim.World, *runner.Setup) {})
+	down := faults.Entry{Fault: faults.Crash{Nodes: []sim.NodeID{3}}}
+	for _, plan := range []faults.Plan{{down}, {down, actAt(time.Millisecond, "act")}} {
+		var finding string
+		for seed := range uint64(20) {
+			r := mustRun(t, s, runner.Config{Seed: seed, Plan: plan, Record: true})
+			if r.Verdict == checkers.Violated {
+				finding = record.Of(r.World).Sketches.Finding.Text
+			}
+		}
+		hasAction := len(plan) > 1
+		if finding == "" || strings.Contains(finding, "set Setup.Groups") != hasAction {
+			t.Errorf("with %d entries in the plan, the report says:\n%s", len(plan), finding)
+		}
 	}
 }
 

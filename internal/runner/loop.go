@@ -100,6 +100,7 @@ func (r *run) tooBusy(b *busyness, progress func() time.Duration) bool {
 	}
 	b.next, b.began = b.next+batchEvents, w.Now()
 	if b.batches == busyBatches {
+		r.operator.failsForAction = r.waitsOnlyForActions()
 		r.gaveUp = fmt.Sprintf("the run seems to loop, and was ended early: after the faults had ended, it had %d events "+
 			"from %v to %v, but no client got an answer and no replica got further. If that is work that takes so long, "+
 			"call Client.Progressed. A run with a given plan or EventLimit is not ended early",

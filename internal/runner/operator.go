@@ -43,6 +43,11 @@ func (o *operator) busy() bool {
 	return slices.ContainsFunc(o.desks, func(d *desk) bool { return d.busy })
 }
 
+// hasClient reports whether a client is that of an action.
+func (o *operator) hasClient(id sim.NodeID) bool {
+	return slices.ContainsFunc(o.desks, func(d *desk) bool { return d.client == id })
+}
+
 // An order is an entry of the plan whose time has come.
 type order struct {
 	action string
