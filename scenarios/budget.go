@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/runner"
 	"seedbed.example/internal/watch/figures"
 	"seedbed.example/sim"
 )
@@ -28,7 +29,8 @@ import (
 //     answer and none got one. A pause of all clients before the attempt that succeeds does not count.
 //
 // They are measured from the beginning of the fault phase until the clients have finished, and at least for [Setup.Span].
-// [Setup.Ready] and [Setup.Rest] don't count, except for [Measure]. If no run has a figure, the verdict is unknown.
+// [Setup.Ready] and [Setup.Rest] don't count, except for [Measure]. If no run has a figure, the verdict is unknown. In a
+// property of simtest.Rapid, they are measured from the first call of Budget to the end of the property.
 //
 // A storm ends its run early: after 20,000 or more messages, if those have used up the budget for ten times as many operations
 // as the run has called or [Workload.Operations] has, and 1,000 more.
@@ -36,7 +38,7 @@ import (
 // Heartbeats cost as much with fewer operations. So shrinking removes only faults for a figure per operation, a
 // percentile or a recovery.
 func Budget[N int | float64 | time.Duration](w *sim.World, figure string, limit N) {
-	figures.Budget((*engine.World)(w), figure, float64(limit))
+	runner.Budget((*engine.World)(w), figure, float64(limit))
 }
 
 // Measure records a figure of the test's own, for [Budget] and simtest.Bench. With a name such as "retries/op", it adds the

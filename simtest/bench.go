@@ -3,6 +3,7 @@ package simtest
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -14,6 +15,7 @@ import (
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/internal/watch/figures"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -27,12 +29,15 @@ import (
 // Bench once in a benchmark, and not in a loop; for several worlds use b.Run.
 //
 // A run with a violation fails the benchmark. It is shrunk and explained, but not saved. Unlike [Run], Bench does not ask
-// that the runs cover all situations and checks. SEEDBED_SEED, SEEDBED_SEEDS, SEEDBED_FROM, SEEDBED_SET and SEEDBED_IGNORE
-// apply, and the runs that are ignored have no part in the figures.
+// that the runs cover all situations, or that a check has evidence. It does fail if a check was never called, or
+// if no run has the figure of a budget.
+// SEEDBED_SEED, SEEDBED_SEEDS, SEEDBED_FROM, SEEDBED_SET and SEEDBED_IGNORE apply, and the runs that are ignored have no part in
+// the figures.
 func Bench(b *testing.B, seeds Seeds, world World) {
 	b.Helper()
 	known, _ := benchmarks.LoadOrStore(b.Name(), new(benchmark))
 	s := known.(*benchmark)
+	s.passOnFailure(b)
 	switch {
 	case s.latest != b: // package testing has a new B for each repetition, and calls it with one b.N after another
 		sample := s.samples % repetitions()
@@ -58,9 +63,21 @@ var benchmarks sync.Map
 // A benchmark is what [Bench] keeps between its calls.
 type benchmark struct {
 	samples uint64 // so far
+	first   *testing.B
 	latest  *testing.B
 	n       int              // its b.N at the latest call
 	figures *figures.Figures // of the latest sample
+}
+
+// passOnFailure makes the command fail if b does. Package testing gives a parent only to the B of the first repetition. The
+// failure of a later one is printed, but does not reach the exit code.
+func (s *benchmark) passOnFailure(b *testing.B) {
+	s.first = cmp.Or(s.first, b)
+	b.Cleanup(func() {
+		if b.Failed() {
+			s.first.Fail()
+		}
+	})
 }
 
 // repetitions returns the value of -count. After so many samples, those for the next value of -cpu begin.
@@ -129,7 +146,8 @@ func (p *property) judgeSample(b *testing.B, r *explore.Report) {
 		p.fail(b, r.FirstFailure(), fmt.Sprintf("seed %d failed", found.Seed), command)
 	case len(r.Unknown) > 0:
 		b.Errorf("seed %d: unknown: %s\nRun again: %s", r.Unknown[0], readable(r.Reason()), p.commandFor(r.Unknown[0], 1))
-	case r.Ignored == r.Runs, len(basis.Evidence.Flaws) > 0, basis.Operations > 0 && basis.Answered == basis.Failed:
+	case r.Ignored == r.Runs, slices.ContainsFunc(basis.Evidence.Lacking(), evidence.Item.IsBudget),
+		r.Facts().Unchecked().Exists(), basis.Operations > 0 && basis.Answered == basis.Failed:
 		p.conclude(b, r.Facts()) // which has the reason
 	}
 	if b.Failed() {

@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -23,7 +25,13 @@ func (p *property) measure(t *testing.T) {
 		ctx, stop = context.WithTimeout(ctx, p.settings.length)
 		defer stop()
 	}
-	found, err := h.Measure(ctx, int(min(p.settings.hunts, 10_000)), nil)
+	var unknown []*explore.Report
+	found, err := h.Measure(ctx, int(min(p.settings.hunts, 10_000)), func(r *explore.Report) {
+		isCutShort := ctx.Err() != nil && len(r.Unknown) == 0 // which a note says below
+		if r.Verdict() == checkers.Unknown && !isCutShort {
+			unknown = append(unknown, r)
+		}
+	})
 	if err != nil && ctx.Err() == nil {
 		p.endWithError(t, err, p.commandAfter(err, explore.SeedDistance))
 	}
@@ -46,4 +54,13 @@ func (p *property) measure(t *testing.T) {
 		t.Fatal(err)
 	}
 	announce(t, string(text))
+
+	// Such a hunt has not shown that the failure is rare, so the figures must not pass for a measurement.
+	if len(unknown) > 0 {
+		first := unknown[0]
+		_, why := first.Facts().Verdict()
+		p.summary.Verdict = "The verdict on " + prose.Count(len(unknown), "hunt") + " is unknown."
+		p.failWith(t, fmt.Sprintf("unknown: %d of %d hunts have no verdict. The first has ended after %s: %s\nRun again: %s",
+			len(unknown), found.Hunts, prose.Count(first.Runs, "run"), readable(why.String()), p.commandForRuns(first.From, first.Runs)))
+	}
 }

@@ -105,6 +105,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script)) {
 	if result.Refusal() != "" {
 		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the step at "+readable(result.Refusal()))
 	}
+	judge.Played(result)
 	switch result.Verdict {
 	case checkers.Violated:
 		run := recorded{Result: result}

@@ -15,13 +15,19 @@ func (r *Result) Adopt(w *engine.World, complaint string) {
 	own.places = func() [][]faults.Plan { return nil }
 	own.summarize(r)
 	r.World, r.driven = w, true
+	own.endFigures()
+	overruns := own.overruns()
 	r.evidence = host.Of(w).Evidence()
 
 	switch {
 	case len(w.Violations()) > 0:
 		r.Violations = violationsOf(w)
+	case complaint == "" && len(overruns) > 0:
+		r.Violations = overruns
 	case complaint == "":
 		r.Verdict = checkers.Holds
+		countJudgement(&r.evidence, w.History())
+		own.countCalls(&r.evidence)
 		own.noteDropped(&r.evidence)
 		return
 	case len(own.violations()) > 0: // these have operations, which explain more than the complaint about them

@@ -21,18 +21,18 @@ const checkSteps, stepsPerOperation = 30_000_000, 500
 
 // Linearizable is scenarios.Linearizable, which has its documentation.
 func Linearizable[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
-	return linearizableBy(checkers.LinearizableInSteps, w, model)
+	return linearizableBy("scenarios.Linearizable", checkers.LinearizableInSteps, w, model)
 }
 
 // Porcupine is scenarios.Porcupine, which has its documentation.
 func Porcupine[Model string | models.Model](w *sim.World, model Model) func() (checkers.Verdict, []checkers.Violation) {
-	return linearizableBy(checkers.Porcupine, w, model)
+	return linearizableBy("scenarios.Porcupine", checkers.Porcupine, w, model)
 }
 
 // A linearizabilityCheck decides a history within a number of steps.
 type linearizabilityCheck func(context.Context, *history.History, models.Model, int64) checkers.LinearizabilityResult
 
-func linearizableBy(check linearizabilityCheck, w *sim.World, model any) func() (checkers.Verdict, []checkers.Violation) {
+func linearizableBy(name string, check linearizabilityCheck, w *sim.World, model any) func() (checkers.Verdict, []checkers.Violation) {
 	m, own := model.(models.Model)
 	if !own {
 		m = builtInModel(model.(string))
@@ -47,15 +47,15 @@ func linearizableBy(check linearizabilityCheck, w *sim.World, model any) func() 
 		steps := stepsPerOperation * int64(h.Len()) // a look that does not decide at once is not worth more
 		return checkers.LinearizableInSteps(w.Context(), h, m, steps).Verdict == checkers.Violated
 	})
-	found := results.add()
+	made := results.add(name)
 	return func() (checkers.Verdict, []checkers.Violation) {
 		steps := checkSteps + stepsPerOperation*int64(w.History().Len())
 		result := check(w.Context(), w.History(), m, steps)
 		if result.Dispute != "" {
 			results.Undecided(result.Dispute)
 		}
-		*found = result.Violations()
-		return result.Verdict, *found
+		made.called, made.found = true, result.Violations()
+		return result.Verdict, made.found
 	}
 }
 
@@ -71,14 +71,14 @@ func Satisfies(w *sim.World, p workload.Property) func() (checkers.Verdict, []ch
 			return err == nil && slices.ContainsFunc(result.Violations, isFinal)
 		})
 	}
-	found := results.add()
+	made := results.add("scenarios.Satisfies")
 	return func() (checkers.Verdict, []checkers.Violation) {
 		result, err := workload.Check(w.Context(), w.History(), p)
 		if err != nil {
 			panic(err.Error())
 		}
 		results.Undecided(result.Reason)
-		*found = result.Violations
+		made.called, made.found = true, result.Violations
 		return result.Verdict, result.Violations
 	}
 }
@@ -101,8 +101,8 @@ func builtInModel(id string) models.Model {
 type checkResults struct {
 	model     models.Model
 	undecided string
-	found     []*[]checkers.Violation // by each check, in its last call
-	errors    []clientError           // the first ones of the clients
+	made      []*madeCheck
+	errors    []clientError // the first ones of the clients
 
 	early  []func(*history.History) bool // see CheckEarly
 	doomed bool                          // one of them has returned true
@@ -127,21 +127,35 @@ func checkResultsOf(w *engine.World) *checkResults {
 	return results
 }
 
-// add returns the place for the violations of a new check.
-func (c *checkResults) add() *[]checkers.Violation {
-	found := new([]checkers.Violation)
-	c.found = append(c.found, found)
-	return found
+// A madeCheck is what one of those checks has done.
+type madeCheck struct {
+	name   string // of the function that has made it
+	called bool
+	found  []checkers.Violation // in its last call
+}
+
+// add notes that the test has made a check.
+func (c *checkResults) add(name string) *madeCheck {
+	made := &madeCheck{name: name}
+	c.made = append(c.made, made)
+	return made
 }
 
 // violations returns those of the first check that has any.
 func (c *checkResults) violations() []checkers.Violation {
-	for _, found := range c.found {
-		if len(*found) > 0 {
-			return *found
+	for _, made := range c.made {
+		if len(made.found) > 0 {
+			return made.found
 		}
 	}
 	return nil
+}
+
+// countCalls is for a run that has come to its checks. It adds to the evidence which of them were called.
+func (c *checkResults) countCalls(e *evidence.Evidence) {
+	for _, made := range c.made {
+		e.CountUse(evidence.MadeCheck, made.name, made.called)
+	}
 }
 
 // noteDropped is for a run that holds. A test may have its reasons to accept a violation, so that changes no verdict.

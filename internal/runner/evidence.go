@@ -21,8 +21,7 @@ func (r *run) evidence() evidence.Evidence {
 		w.ExpectKind(kind)
 	}
 	all := host.Of(w).Evidence()
-	counts := slices.ContainsFunc(all.Items, func(item evidence.Item) bool { return item.Check != "" })
-	if r.checked && !counts && len(w.Violations()) == 0 {
+	if r.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
 		watch.Examined(w).Count("", evidence.OwnChecks, 1)
 		all = host.Of(w).Evidence()
 	}
@@ -38,9 +37,11 @@ func (r *run) evidence() evidence.Evidence {
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
-	isJudged := counts || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
-	if s.Check == nil && hasAnswersToJudge(r.world.History()) {
-		all.CountUse(evidence.SetupCheck, "", isJudged)
+	if s.Check == nil {
+		countJudgement(&all, w.History())
+	}
+	if s.Check == nil || r.checked {
+		r.countCalls(&all)
 	}
 	r.countActions(&all)
 	if r.namesUndrawnFaults() {
@@ -73,6 +74,18 @@ func (r *run) evidence() evidence.Evidence {
 		}
 	}
 	return all
+}
+
+func isOfCheck(item evidence.Item) bool { return item.Check != "" }
+
+// countJudgement is for a run without a [Setup.Check]. It adds whether anything else has judged the answers of its clients.
+func countJudgement(all *evidence.Evidence, h *history.History) {
+	// A budget says nothing about answers.
+	judges := func(item evidence.Item) bool { return isOfCheck(item) && !item.IsBudget() }
+	isJudged := slices.ContainsFunc(all.Items, judges) || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
+	if hasAnswersToJudge(h) {
+		all.CountUse(evidence.SetupCheck, "", isJudged)
+	}
 }
 
 // hasAnswersToJudge reports whether clients have recorded answers that could be wrong. A client that always gets the same one,

@@ -13,7 +13,7 @@ import (
 // This file has what package web needs of a run.
 
 // RecordsRequests implements [surroundings.Driver]. A check of the history would not understand them.
-func (c *checkResults) RecordsRequests() bool { return len(c.found) == 0 }
+func (c *checkResults) RecordsRequests() bool { return len(c.made) == 0 }
 
 // RecordsRequests implements [surroundings.Driver]. Those of [Setup.Ready] are no part of the test.
 func (r *run) RecordsRequests() bool {

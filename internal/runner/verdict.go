@@ -59,8 +59,8 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 		return checkers.Violated, violationsOf(w)
 	}
 
-	// A wrong answer matters more than its cost. A list of steps is no load, and may end before the figures do.
-	if verdict != checkers.Violated && !r.followsList() {
+	// A wrong answer matters more than its cost. A trial of the shrinker may end before the figures do.
+	if verdict != checkers.Violated && r.extent() == steplist.WholeRun {
 		overruns := r.overruns()
 		if len(overruns) > 0 {
 			return checkers.Violated, overruns

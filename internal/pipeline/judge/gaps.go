@@ -114,11 +114,30 @@ func essentialGap(request evidence.Request) (g gap, essential bool) {
 	case evidence.SetupCheck:
 		g.text = "nothing has judged the answers that the clients got"
 		g.advice = `Give the Setup a Check, such as scenarios.Linearizable(w, "register"), or assert something with Always`
+	case evidence.MadeCheck:
+		g.text = "the test has made a check with " + request.Name + ", and nothing has called it"
+		g.advice = "Make it the Check of the Setup, or call it and look at its result. If it is not wanted, don't make it"
 	case evidence.MessageKind:
 		g.text = "no message of the kind " + request.Name + " was sent, although the test names it"
 		g.advice = "See whether that is the name of its type, without the package; or let clients do more, or run more seeds"
 	}
 	return g, g.text != ""
+}
+
+// Unchecked returns a reason if the runs have left out a check of the test altogether. It is for a script or a benchmark, which
+// need not show as much as a search.
+func (f *Facts) Unchecked() reason.Reason {
+	examined := &f.Basis.Evidence
+	if len(examined.Flaws) > 0 {
+		return reason.New(reason.Untested, strings.Join(examined.Flaws, "\n"))
+	}
+	for _, request := range examined.Unused() {
+		if request.Field == evidence.MadeCheck && !f.General {
+			g, _ := essentialGap(request)
+			return reason.New(reason.Untested, g.text+". "+g.advice)
+		}
+	}
+	return reason.Reason{}
 }
 
 // durabilityGap is for a service of which no thing was put to the test by the ending that it promises to survive.

@@ -152,6 +152,17 @@ func Alone(r *runner.Result) {
 	}
 }
 
+// Played is [Alone] for the run of a script. That may be too short to give each check its evidence.
+func Played(r *runner.Result) {
+	if r.Verdict != checkers.Holds {
+		return
+	}
+	why := FactsOf(r).Unchecked()
+	if why.Exists() {
+		r.SetUnknown(why)
+	}
+}
+
 // Known reports whether all violations match pattern, as text of the form "CHECKER: MESSAGE". Pattern may be nil.
 func Known(pattern *regexp.Regexp, violations []checkers.Violation) bool {
 	if pattern == nil {
