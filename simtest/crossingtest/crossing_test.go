@@ -1,5 +1,11 @@
-// Package crossingtest tests each field of scenarios.Setup with each way to run a world. The way must honour the field, or say
-// that it has not tested it. A new field needs a row in fields_test.go, and a new front end one in ways_test.go.
+// Package crossingtest crosses tables, to find the verdicts that depend on how a test is written or run.
+//
+// Each field of scenarios.Setup meets each way to run a world. The way must honour the field, or say that it has not tested it.
+// A new field needs a row in fields_test.go, and a new front end one in ways_test.go.
+//
+// Each pair of a correct and a broken system meets each way to run, and each change that must not matter. The verdicts and the
+// exit codes must stay the same. The rows are in pairs_test.go, verdictways_test.go and changes_test.go. The tag long adds
+// machines, programs and written tests, and the tag slow all injected bugs and published flaws.
 package crossingtest
 
 import (

@@ -218,7 +218,12 @@ func childWorld(t testing.TB) simtest.World {
 }
 
 func TestMain(m *testing.M) {
-	if os.Getenv(commandVariable) != "" {
+	switch {
+	case os.Getenv(commandVariable) == "":
+	case os.Getenv(pairVariable) != "":
+		p, v := pairOfChild()
+		cli.Main(scenarios.New(scenarioID, p.build(v)))
+	default:
 		cli.Main(scenarios.New(scenarioID, childWorld(nil)))
 	}
 	m.Run()
