@@ -20,8 +20,13 @@ func TestWhatTheReleasesOfferedAndStoredRemains(t *testing.T) {
 	if output, err := exec.Command("go", "build", "-o", program, "./seedbed").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
-	for _, release := range compatibility.Releases(t, "..") {
-		t.Run(release, func(t *testing.T) { useStore(t, program, filepath.Join("../testdata/released", release, "fleet")) })
+	stores, err := filepath.Glob(compatibility.Unpack(t, "..", "") + "/*/fleet")
+	if err != nil || len(stores) == 0 {
+		t.Fatalf("no frozen store: %v", err)
+	}
+	for _, store := range stores {
+		release := filepath.Base(filepath.Dir(store))
+		t.Run(release, func(t *testing.T) { useStore(t, program, store) })
 	}
 	t.Run("flags", func(t *testing.T) { checkFlags(t, program) })
 }

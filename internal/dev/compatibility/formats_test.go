@@ -221,9 +221,10 @@ func learnerModule(t *testing.T) string {
 
 // repeatsFirstLesson reports whether an earlier release has the same code for the first lesson, in the same format.
 func repeatsFirstLesson(t *testing.T, dir string) bool {
+	unpacked := path.Dir(path.Dir(dir))
 	content := func(release string) (all string) {
 		for _, name := range []string{".version", "counter.go", "solution/counter.go"} {
-			text, _ := os.ReadFile(path.Join(frozen, release, "lessons/promise", name)) // the oldest has no .version
+			text, _ := os.ReadFile(path.Join(unpacked, release, "lessons/promise", name)) // the oldest has no .version
 			all += string(text)
 		}
 		return all

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -23,7 +24,8 @@ import (
 
 const root = "../../../"
 
-// frozen has files of every stored format, as earlier commits wrote them.
+// frozen has files of every stored format, as earlier commits wrote them. It lacks those that are copies of others, so tests
+// open what [compatibility.Unpack] writes.
 const frozen = root + "testdata/released"
 
 // An opener tests the frozen files whose paths below the directory of their commit match a pattern. Its first group is
@@ -72,7 +74,7 @@ var openers = []opener{
 // testedBy is for a file that another test opens by its name, in the directory of a release.
 func testedBy(test string) func(t *testing.T, file string) {
 	return func(t *testing.T, file string) {
-		commit, _, _ := strings.Cut(strings.TrimPrefix(file, frozen+"/"), "/")
+		commit := path.Base(strings.TrimSuffix(path.Dir(file), "/interface"))
 		if !slices.Contains(compatibility.Releases(t, root), commit) {
 			t.Errorf("testdata/releases.txt lacks %s", commit)
 		}
@@ -82,18 +84,10 @@ func testedBy(test string) func(t *testing.T, file string) {
 	}
 }
 
-func frozenFiles(t *testing.T) (files []string) {
+// frozenFiles returns the names of all of them, in order. Each begins with the commit that wrote the file.
+func frozenFiles(t *testing.T) []string {
 	t.Helper()
-	err := filepath.WalkDir(frozen, func(file string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			files = append(files, filepath.ToSlash(file))
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return files
+	return slices.Sorted(maps.Keys(compatibility.Checksums(t, root)))
 }
 
 func write(t *testing.T, file, text string) {
@@ -113,29 +107,51 @@ func read(t *testing.T, file string) []byte {
 	return data
 }
 
-func TestFrozenFilesAreUnchanged(t *testing.T) {
-	const list = frozen + ".sha256"
-	sums := make(map[string]string)
-	for line := range strings.Lines(string(read(t, list))) {
-		sum, file, _ := strings.Cut(strings.TrimSpace(line), "  ")
-		sums[root+file] = sum
-	}
-	for _, file := range frozenFiles(t) {
-		switch want, listed := sums[file]; {
+func TestFrozenFilesAreUnchangedAndStoredOnce(t *testing.T) {
+	const list = "testdata/released.sha256"
+	sums := compatibility.Checksums(t, root)
+	stored := make(map[string]string) // the names of the files, by their listed checksums
+	check := func(name string) {
+		want, listed := sums[name]
+		switch {
 		case !listed:
-			t.Errorf("%s has no checksum: add the line that sha256sum prints for it to %s", file, list)
-		case fmt.Sprintf("%x", sha256.Sum256(read(t, file))) != want:
-			t.Errorf("%s has changed: restore it, because users have files like it", file)
+			t.Errorf("%s has no checksum: add the line that sha256sum prints for it to %s", name, list)
+			return
+		case fmt.Sprintf("%x", sha256.Sum256(read(t, frozen+"/"+name))) != want:
+			t.Errorf("%s has changed: restore it, because users have files like it", name)
+		case stored[want] != "":
+			t.Errorf("%s is a copy of %s: delete the newer one, and keep its line in %s", name, stored[want], list)
 		}
-		delete(sums, file)
+		stored[want] = name
 	}
-	for file := range sums {
-		t.Errorf("%s is gone: restore it, because users have files like it", file)
+	err := fs.WalkDir(os.DirFS(frozen), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			check(name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, sum := range sums {
+		if stored[sum] == "" {
+			t.Errorf("%s is gone: restore it, because users have files like it", name)
+		}
+	}
+}
+
+func TestUnpackedFilesHaveTheirChecksums(t *testing.T) {
+	all := compatibility.Unpack(t, root, "")
+	for name, want := range compatibility.Checksums(t, root) {
+		got := fmt.Sprintf("%x", sha256.Sum256(read(t, all+"/"+name)))
+		if got != want {
+			t.Errorf("%s has the checksum %s, want %s", name, got, want)
+		}
 	}
 }
 
 func (o opener) pattern() *regexp.Regexp {
-	return regexp.MustCompile(`^(` + regexp.QuoteMeta(frozen) + `/\w+/)` + o.files + `$`)
+	return regexp.MustCompile(`^(\w+/)` + o.files + `$`)
 }
 
 func TestEachFrozenFileHasATest(t *testing.T) {
@@ -154,25 +170,25 @@ func TestFrozenFilesOpen(t *testing.T) {
 
 // openAll opens the frozen files of the commits that are wanted.
 func openAll(t *testing.T, openers []opener, wanted func(commit string) bool) {
+	all := compatibility.Unpack(t, root, "")
 	files := frozenFiles(t)
 	for _, o := range openers {
 		pattern := o.pattern()
-		var paths []string
+		var names []string
 		for _, file := range files {
 			found := pattern.FindStringSubmatch(file)
 			if found != nil {
-				paths = append(paths, found[1]+found[2])
+				names = append(names, found[1]+found[2])
 			}
 		}
 		files = slices.DeleteFunc(files, pattern.MatchString) // the first opener that matches counts
-		if len(paths) == 0 {
+		if len(names) == 0 {
 			t.Errorf("no frozen file matches %s", o.files)
 		}
-		for _, path := range slices.Compact(paths) {
-			name := strings.TrimPrefix(path, frozen+"/")
+		for _, name := range slices.Compact(names) {
 			commit, _, _ := strings.Cut(name, "/")
 			if wanted(commit) {
-				t.Run(name, func(t *testing.T) { o.open(t, path) })
+				t.Run(name, func(t *testing.T) { o.open(t, all+"/"+name) })
 			}
 		}
 	}

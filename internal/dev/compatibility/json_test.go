@@ -72,10 +72,7 @@ var slowOutputs = []string{
 // These are the fields that --format json really prints. A test of internal/dev/reference compares all that its types
 // declare, and the commands of a fleet are tested in its module.
 func TestJSONFieldsRemain(t *testing.T) {
-	released, err := filepath.Abs(frozen + "/ebdbc4f")
-	if err != nil {
-		t.Fatal(err)
-	}
+	released := compatibility.Unpack(t, root, "") + "/ebdbc4f"
 	dir := learnerModule(t)
 	if err := os.CopyFS(dir, os.DirFS("testdata/inputs")); err != nil {
 		t.Fatal(err)

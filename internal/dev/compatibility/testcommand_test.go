@@ -16,7 +16,7 @@ import (
 
 // The command test parses its flags itself, so that they are not among those of interface/flags.txt.
 func TestFlagsAndVariableOfTheTestCommand(t *testing.T) {
-	dir := copyOf(t, frozen+"/ebdbc4f/schedules")
+	dir := compatibility.Unpack(t, root, "ebdbc4f/schedules")
 	if err := os.RemoveAll(filepath.Join(dir, "testdata")); err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +36,7 @@ func TestFlagsAndVariableOfTheTestCommand(t *testing.T) {
 }
 
 func TestScheduleOfAVariable(t *testing.T) {
-	dir := copyOf(t, frozen+"/723366e1/schedules")
+	dir := compatibility.Unpack(t, root, "723366e1/schedules")
 	elsewhere := filepath.Join(dir, "elsewhere") // where the test does not find it by itself
 	if err := os.Rename(filepath.Join(dir, "testdata", "seedbed", "TestCounter"), elsewhere); err != nil {
 		t.Fatal(err)

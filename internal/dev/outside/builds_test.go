@@ -131,7 +131,7 @@ func TestSecondBuild(t *testing.T) {
 func TestSavedScheduleBesideMachines(t *testing.T) {
 	dir := program(t, "example.com/p")
 	const test = "go test -count=1 -run 'Holds|Counter' ."
-	run(t, dir, `from=../seedbed/testdata/released/435a3a63/schedules
+	run(t, dir, `from=../seedbed/testdata/released/ebdbc4f/schedules
 		sed 's/^package counter/package main/' $from/counter_test.go >z_test.go
 		`+test, 0)
 	run(t, dir, `mkdir -p testdata/seedbed

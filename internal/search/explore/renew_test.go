@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/pipeline/replayer"
@@ -33,7 +34,7 @@ func TestReleasedReprosShowTheirViolations(t *testing.T) {
 		"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}, "723366e1": {3, 0}, "012e048a": {2, 0}, "dad4cc11": {1, 0},
 		"cda66467": {6, 0}, "bc56e20e": {6, 0}, "435a3a63": {4, 0},
 	} {
-		paths, err := filepath.Glob("../../../testdata/released/" + commit + "/repros/*.repro.json")
+		paths, err := filepath.Glob(compatibility.Unpack(t, "../../..", commit+"/repros") + "/*.repro.json")
 		if err != nil || len(paths) != want.files {
 			t.Fatalf("%s: %d files, want %d; %v", commit, len(paths), want.files, err)
 		}

@@ -1,3 +1,0 @@
-module example.com/glomers
-
-go 1.26
