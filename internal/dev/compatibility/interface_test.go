@@ -42,7 +42,6 @@ func TestNamesRemain(t *testing.T) {
 		}
 	}
 	facts = append(facts, valuesOfFlags(t)...)
-	facts = append(facts, `faults react: byType, default ""`) // no longer listed, but the reader of plans accepts it
 	compatibility.Offers(t, root, "names.txt", facts)
 }
 

@@ -73,7 +73,9 @@ func TestVariablesRemain(t *testing.T) {
 	saved := savedFailures(t, dir)[0]
 	contains(t, test(1, fails, "SEEDBED_REPLAY="+saved), "nothing is stored")
 	contains(t, test(1, "SEEDBED_REPLAY=missing.repro.json"), "missing.repro.json")
-	names = append(names, "SEEDBED_REPLAY")
+	// The tests of simtest write a test with this one, which takes the source of their package.
+	contains(t, test(1, "SEEDBED_WRITE_TEST=written_test.go"), "SEEDBED_WRITE_TEST", "SEEDBED_REPLAY")
+	names = append(names, "SEEDBED_REPLAY", "SEEDBED_WRITE_TEST")
 	// The test does not import the client of a fleet. The module fleet has a test that does.
 	contains(t, test(1, "SEEDBED_FLEET=embedded://127.0.0.1:0"), "seedbed.example/fleet")
 	names = append(names, "SEEDBED_DOCTOR_OUT", "SEEDBED_TRACE", "SEEDBED_HUNTS", "SEEDBED_FLEET", "SEEDBED_SUMMARY", "SEEDBED_DISKS")

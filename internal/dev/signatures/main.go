@@ -1,7 +1,7 @@
 // Command signatures prints what code that uses some names of the module in a directory depends on. Its input has one name
 // in each line, such as sim/faults.Crash.Nodes. A change is compatible with that code if no line of the output is lost.
 //
-//	go run ./internal/dev/signatures . < testdata/released/435a3a63/interface/api.txt
+//	go run ./internal/dev/signatures . < testdata/released/bb312361/interface/api.txt
 //
 // Unlike apidiff, it knows a type by its public name, also if that has become an alias of an internal type.
 package main
