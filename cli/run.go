@@ -68,9 +68,6 @@ may be another run.`,
 			if result.Verdict == checkers.Holds {
 				a.printer().Shown(judge.FactsOf(result))
 			}
-			if result.Verdict == checkers.Holds && hash == "" && c.Flags().Changed("seed") { // as in the commands of earlier releases
-				fmt.Fprintln(a.out, "The run of a seed depends on the code and on the release of Seedbed.")
-			}
 			return unwritten
 		},
 	}
