@@ -87,6 +87,12 @@ func (m counterModule) search() string {
 	return m.want(0, "", "cat "+savedSchedule)
 }
 
+// inVersion returns the text of a saved schedule as the version 5, 6 or 7 has it, with its origin in a comment.
+func inVersion(version int, text string) string {
+	head := regexp.MustCompile(`^version \d+\n(seed .*)\n(platform .*)\n(sources .*)\n`)
+	return head.ReplaceAllString(text, fmt.Sprintf("version %d # $2 $3\n$1\n", version))
+}
+
 func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 	m := newCounterModule(t, "counter")
 	text := m.search()
@@ -109,7 +115,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{wide, 1, fails},
 		{zipped.String(), 1, fails},
 		{"", 2, `0.schedule:1: the file is empty`},
-		{strings.TrimSuffix(text, "end\n"), 2, `0.schedule:4: the file is truncated`},
+		{strings.TrimSuffix(text, "end\n"), 2, `0.schedule:6: the file is truncated`},
 		{"seed 8\nbubble\n", 1, fails}, // version 1, truncated
 		{"<<<<<<< ours\n" + text, 2, `0.schedule:1: the file has a merge conflict`},
 		{"version 3\nseed 8\nprocess 26.12.2026\n", 2, `0.schedule:3: date "26.12.2026": want one like`},
@@ -122,7 +128,9 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"version 6\nseed 8\n1 1 8 1\n", 2, `0.schedule:3: kind "8": want a number from 0 to 7`},
 		{"version 6\nseed 8\n1 1 0 20\n", 2, `0.schedule:3: answer "20": want a number from 0 to 19`},
 		{"version 7\nseed 8\n1 1 0 37\n", 2, `0.schedule:3: answer "37": want a number from 0 to 36`},
-		{"version 8\nanything\n", 2, `0.schedule:1: the schedule has version 8, .* use a newer one`},
+		{"version 7\nseed 8\nplatform linux/amd64\n", 2, `0.schedule:3: "platform linux/amd64": want`},
+		{"version 8\nseed 8\nplatform\n", 2, `0.schedule:3: "platform": want`},
+		{"version 9\nanything\n", 2, `0.schedule:1: the schedule has version 9, .* use a newer one`},
 		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 5`},
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {
@@ -160,7 +168,7 @@ func TestSavedSchedulesAreFixedRenewedOrUnknown(t *testing.T) {
 	m.want(0, "0.schedule: fixed", test)
 
 	// The choices of an older version may be for other scheduling points, so they alone show no fix.
-	m.write(savedSchedule, strings.Replace(original, "version 7", "version 5", 1))
+	m.write(savedSchedule, inVersion(5, original))
 	m.want(0, "0.schedule: fixed.*A search of 300 runs found no failure", test)
 	m.write(savedSchedule, original)
 
@@ -237,10 +245,14 @@ func TestOnlyItsPlatformCallsAScheduleFixed(t *testing.T) {
 	// The variable stands for what differs between two platforms.
 	source := strings.NewReplacer(`"sync"`, `"os"; "sync"`, "value != 2", `value != 2 && os.Getenv("OTHER") == ""`).Replace(lostUpdate)
 	m.write("counter_test.go", source)
-	m.write(savedSchedule, regexp.MustCompile(`platform \S+`).ReplaceAllString(m.search(), "platform linux/riscv64"))
+	foreign := regexp.MustCompile(`platform \S+`).ReplaceAllString(m.search(), "platform linux/riscv64")
 
 	const test = "OTHER=1 seedbed test -vet=off -v ."
-	output := m.want(3, "unknown: the code has not changed, .* saved on linux/riscv64", test)
+	var output string
+	for _, text := range []string{inVersion(7, foreign), foreign} {
+		m.write(savedSchedule, text)
+		output += m.want(3, "unknown: the code has not changed, .* saved on linux/riscv64", test)
+	}
 	m.write("counter_test.go", source+"// edited\n")
 	output += m.want(0, "not reproduced on linux/.* saved on linux/riscv64", test)
 	if strings.Contains(output, "fixed") {

@@ -55,7 +55,7 @@ func (t *Toolchain) check(ctx context.Context, source string) error {
 	}
 	defer os.RemoveAll(dir)
 	write := func(name, text string) error { return os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666) }
-	const schedule = "version 7\nseed %d\nprocess 2026-01-01T12:00:00Z\nend\n"
+	const schedule = "version 8\nseed %d\nprocess 2026-01-01T12:00:00Z\nend\n"
 	if err := errors.Join(write("go.mod", fmt.Sprintf("module repeatable\n\ngo 1.%d\n", oldest)),
 		write("a_test.go", source),
 		write("1", fmt.Sprintf(schedule, 1)), write("2", fmt.Sprintf(schedule, 2))); err != nil {

@@ -2,28 +2,33 @@ package schedules
 
 import (
 	"regexp"
-	"strings"
 
 	"seedbed.example/internal/toolchain/origin"
 )
 
-// The origin of a saved schedule is a comment on its first line, so that earlier releases can read the file.
-var originComment = regexp.MustCompile(`(?m)^\s*version\s+\d+\s*# platform (\S+)(?: sources (\w+))?`)
+var (
+	platformLine = regexp.MustCompile(`(?m)^\s*platform[ \t]+([^\s#]+)`)
+	sourcesLine  = regexp.MustCompile(`(?m)^\s*sources[ \t]+([^\s#]+)`)
 
-// FormatWith is [Schedule.Format] for a file that is saved.
-func (s *Schedule) FormatWith(o origin.Origin) string {
-	comment := " # platform " + o.Platform
-	if o.Sources != "" {
-		comment += " sources " + o.Sources
-	}
-	return strings.Replace(s.Format(), "\n", comment+"\n", 1)
-}
+	// The versions 5 to 7 have the origin in a comment on their first line.
+	originComment = regexp.MustCompile(`(?m)^\s*version\s+[1-7]\s*# platform (\S+)(?: sources (\w+))?`)
+)
 
 // OriginOf returns that of a saved schedule.
 func OriginOf(path string) origin.Origin {
-	found := originComment.FindStringSubmatch(textOf(path))
-	if found == nil {
-		return origin.Origin{}
+	text := textOf(path)
+	comment := originComment.FindStringSubmatch(text)
+	if comment != nil {
+		return origin.Origin{Platform: comment[1], Sources: comment[2]}
 	}
-	return origin.Origin{Platform: found[1], Sources: found[2]}
+	return origin.Origin{Platform: valueOf(platformLine, text), Sources: valueOf(sourcesLine, text)}
+}
+
+// valueOf returns the value in a line of a schedule, or "" if it has no such line.
+func valueOf(line *regexp.Regexp, text string) string {
+	found := line.FindStringSubmatch(text)
+	if found == nil {
+		return ""
+	}
+	return found[1]
 }

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/toolchain/origin"
 )
 
 // A Schedule is an order of goroutines: the longest waiting goes first, except for some choices.
@@ -12,6 +14,7 @@ type Schedule struct {
 	Seed    uint64 // of what the program draws at random
 	Bubble  Bubble
 	Choices []Choice
+	Origin  origin.Origin // only of a schedule that is saved
 
 	start           time.Time     // of the clock, unless the test has its own bubbles
 	zone            string        // the local one, as in TZ, if the failure depends on the start
@@ -101,12 +104,18 @@ const (
 
 // version is that of the files that Format returns. Since version 2 the last line is "end", so that
 // a truncated file is noticed.
-const version = 7
+const version = 8
 
 // Format returns the text of a schedule for a file. Package testing reads it, with the overlay.
 func (s *Schedule) Format() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "version %d\nseed %d\n", version, s.Seed)
+	if s.Origin.Platform != "" {
+		fmt.Fprintf(&b, "platform %s\n", s.Origin.Platform)
+	}
+	if s.Origin.Sources != "" {
+		fmt.Fprintf(&b, "sources %s\n", s.Origin.Sources)
+	}
 	if s.Bubble != OfItsOwn {
 		fmt.Fprintf(&b, "%s %s\n", s.Bubble, s.start.UTC().Format(time.RFC3339Nano))
 	}

@@ -44,7 +44,9 @@ func writeText(path, text string) error {
 }
 
 func (p *packageTest) textOf(f *schedules.Failure) string {
-	return f.Schedule.FormatWith(origin.Origin{Platform: p.saved.Platform, Sources: p.sources()})
+	schedule := *f.Schedule
+	schedule.Origin = origin.Origin{Platform: p.saved.Platform, Sources: p.sources()}
+	return schedule.Format()
 }
 
 // saveDraft saves a failure whose report is not ready, in place of the test's earlier draft. It returns the path for the
