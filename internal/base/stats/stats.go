@@ -15,9 +15,6 @@ func Mean(values []float64) float64 {
 	return sum / float64(len(values))
 }
 
-// Median returns the median of the values, of which there must be at least one.
-func Median(values []float64) float64 { return Quantiles(values, 0.5)[0] }
-
 // Quantiles returns a quantile of the values for each fraction from 0 to 1. There must be at least one value. A quantile
 // that lies between two values is interpolated linearly, as R and NumPy do by default.
 func Quantiles(values []float64, fractions ...float64) []float64 {

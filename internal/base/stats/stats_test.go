@@ -24,7 +24,7 @@ func TestMeanAndMedian(t *testing.T) {
 		{[]float64{7}, 7, 7},
 		{[]float64{9, 1, 2}, 4, 2},
 	} {
-		mean, median := Mean(c.values), Median(c.values)
+		mean, median := Mean(c.values), Quantiles(c.values, 0.5)[0]
 		if mean != c.mean || median != c.median {
 			t.Errorf("%v: got the mean %v and the median %v, want %v and %v", c.values, mean, median, c.mean, c.median)
 		}

@@ -8,9 +8,8 @@ import (
 	"os/exec"
 	"strings"
 
+	"golang.org/x/exp/stats"
 	"golang.org/x/perf/benchfmt"
-
-	"seedbed.example/internal/base/stats"
 )
 
 // A benchmarkTable is a table of times that Go benchmarks report.

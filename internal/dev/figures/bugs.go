@@ -14,7 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/base/stats"
+	"golang.org/x/exp/stats"
+
 	"seedbed.example/internal/search/explore"
 )
 

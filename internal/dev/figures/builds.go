@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"seedbed.example/internal/base/stats"
+	"golang.org/x/exp/stats"
 )
 
 // The two ways to run tests with machines. Neither they nor their baselines run vet checks.

@@ -7,9 +7,10 @@ import (
 	"math"
 	"time"
 
+	"golang.org/x/exp/stats"
+
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
-	"seedbed.example/internal/base/stats"
 	"seedbed.example/internal/runner"
 )
 

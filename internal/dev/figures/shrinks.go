@@ -8,7 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"seedbed.example/internal/base/stats"
+	"golang.org/x/exp/stats"
+
 	"seedbed.example/internal/pipeline/replayer"
 	"seedbed.example/internal/pipeline/shrinker"
 	"seedbed.example/internal/pipeline/store"
