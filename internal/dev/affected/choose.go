@@ -15,6 +15,9 @@ type choice struct{ step, reason string }
 func choose(steps []step, changed []string) (chosen []choice) {
 	reasonForAll := whyAll(steps, changed)
 	for _, s := range steps {
+		if s.random {
+			continue
+		}
 		reason := reasonForAll
 		if reason == "" {
 			reason = s.whyAffected(changed)

@@ -17,6 +17,7 @@ type step struct {
 	files  []string       // patterns of files and directories
 	builds bool           // any change of the code selects it, unless that is a test
 	text   *regexp.Regexp // selects it if it is found in a changed test or script
+	random bool           // it has a new seed each time, so it runs only at night: no change may fail by chance
 }
 
 // code has the packages of the root module, without the examples.
@@ -59,6 +60,7 @@ func allSteps() ([]step, error) {
 		}},
 		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
 		{name: "race", files: append(slices.Clip(withExamples), "fleet")},
+		{name: "rapid", random: true},
 		{name: "mutations", files: []string{"internal/dev/mutations"}},
 		{name: "course", files: []string{"internal/teach/course"}},
 		{name: "race-long", files: []string{

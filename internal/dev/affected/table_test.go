@@ -63,6 +63,15 @@ func TestEachFileIsKnown(t *testing.T) {
 	}
 }
 
+func TestNoChangeSelectsTheStepWithNewSeeds(t *testing.T) {
+	steps, files := readRepository(t)
+	chosen := choose(steps, files)
+	hasRapid := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == "rapid" })
+	if hasRapid || len(chosen) != len(steps)-1 {
+		t.Errorf("a change of all files selects %q, want all steps but rapid", chosen)
+	}
+}
+
 func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 	steps, _ := readRepository(t)
 	for file, want := range map[string]string{
@@ -79,7 +88,7 @@ func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 	} {
 		chosen := choose(steps, []string{file})
 		selected := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == want })
-		if !selected || len(chosen) == len(steps) {
+		if !selected || whyAll(steps, []string{file}) != "" {
 			t.Errorf("%s: got %q, want %s and not all steps", file, chosen, want)
 		}
 	}

@@ -46,7 +46,7 @@ func TestNoFailureIsLost(t *testing.T) {
 		},
 		{name: "enclosing test", flags: "-test.run=TestEnclosing", only: []string{"Error", "require", "none"}},
 		{name: "fleet", variables: "SEEDBED_FLEET=embedded://127.0.0.1:0", flags: "-test.run=TestRun", says: seed5},
-		{name: "rapid", flags: "-test.run=TestRapid -rapid.checks=3 -rapid.shrinktime=0s"},
+		{name: "rapid", flags: "-test.run=TestRapid -rapid.seed=1 -rapid.checks=3 -rapid.shrinktime=0s"},
 		{name: "fuzz seeds", flags: "-test.run=FuzzWorld"},
 		{name: "fuzz input", flags: "-test.run=FuzzWorld/seed#1"},
 		{

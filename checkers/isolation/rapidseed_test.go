@@ -1,0 +1,3 @@
+package isolation
+
+import _ "seedbed.example/internal/dev/rapidseed"

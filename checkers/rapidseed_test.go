@@ -1,0 +1,3 @@
+package checkers
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package fleet
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package frontends
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package delta_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package choicelog
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package readers
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package engine
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package faults_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package linux_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package historyfile
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package executor
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package strategy
+
+import _ "seedbed.example/internal/dev/rapidseed"

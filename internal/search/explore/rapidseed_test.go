@@ -1,0 +1,3 @@
+package explore
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package simdisk_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

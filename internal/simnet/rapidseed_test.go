@@ -1,0 +1,3 @@
+package simnet_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

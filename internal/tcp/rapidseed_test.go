@@ -1,0 +1,3 @@
+package tcp_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package watch
+
+import _ "seedbed.example/internal/dev/rapidseed"

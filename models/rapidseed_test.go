@@ -1,0 +1,3 @@
+package models
+
+import _ "seedbed.example/internal/dev/rapidseed"

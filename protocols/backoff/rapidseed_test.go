@@ -1,0 +1,3 @@
+package backoff_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package crdt
+
+import _ "seedbed.example/internal/dev/rapidseed"

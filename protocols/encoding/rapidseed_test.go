@@ -1,0 +1,3 @@
+package encoding_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

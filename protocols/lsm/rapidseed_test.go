@@ -1,0 +1,3 @@
+package lsm
+
+import _ "seedbed.example/internal/dev/rapidseed"

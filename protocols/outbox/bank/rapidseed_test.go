@@ -1,0 +1,3 @@
+package bank
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package outbox
+
+import _ "seedbed.example/internal/dev/rapidseed"

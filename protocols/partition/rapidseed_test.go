@@ -1,0 +1,3 @@
+package partition
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package paxos
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package kv
+
+import _ "seedbed.example/internal/dev/rapidseed"

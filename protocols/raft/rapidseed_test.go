@@ -1,0 +1,3 @@
+package raft
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package dynamo
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package primarybackup
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package replog
+
+import _ "seedbed.example/internal/dev/rapidseed"

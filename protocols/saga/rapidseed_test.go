@@ -1,0 +1,3 @@
+package saga
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package tally_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

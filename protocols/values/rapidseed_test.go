@@ -1,0 +1,3 @@
+package values
+
+import _ "seedbed.example/internal/dev/rapidseed"

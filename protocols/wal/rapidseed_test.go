@@ -1,0 +1,3 @@
+package wal
+
+import _ "seedbed.example/internal/dev/rapidseed"

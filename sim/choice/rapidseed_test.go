@@ -1,0 +1,3 @@
+package choice
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package history
+
+import _ "seedbed.example/internal/dev/rapidseed"

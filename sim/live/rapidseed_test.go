@@ -1,0 +1,3 @@
+package live
+
+import _ "seedbed.example/internal/dev/rapidseed"

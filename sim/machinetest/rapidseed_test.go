@@ -1,0 +1,3 @@
+package machinetest
+
+import _ "seedbed.example/internal/dev/rapidseed"

@@ -1,0 +1,3 @@
+package sim_test
+
+import _ "seedbed.example/internal/dev/rapidseed"

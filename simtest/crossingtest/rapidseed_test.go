@@ -1,0 +1,3 @@
+package crossingtest
+
+import _ "seedbed.example/internal/dev/rapidseed"

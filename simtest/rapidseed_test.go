@@ -1,0 +1,3 @@
+package simtest_test
+
+import _ "seedbed.example/internal/dev/rapidseed"
