@@ -43,7 +43,9 @@ func checkInputs(t *testing.T, dir, program string) {
 		name := path.Base(file)
 		t.Run(name, func(t *testing.T) {
 			// With one core, the runs begin in the order of their seeds.
-			test := exec.CommandContext(t.Context(), program, "-test.v", "-test.cpu=1", "-test.run=^"+testOf(file)+"$")
+			// One run in about thirty fails, so a search of rapid's usual hundred could miss that after any change of the runs.
+			test := exec.CommandContext(t.Context(), program, "-rapid.seed=1", "-rapid.checks=1000",
+				"-test.v", "-test.cpu=1", "-test.run=^"+testOf(file)+"$")
 			test.Dir = t.TempDir()
 			test.Env = append(test.Environ(), "FIRST_FAILURE=1", "SEEDBED_INTERNAL_NO_SHRINKING=1")
 			write(t, filepath.Join(test.Dir, file), string(read(t, dir+"/"+file)))
