@@ -100,7 +100,7 @@ func allSteps() ([]step, error) {
 		}},
 		{name: "browser", builds: true, files: []string{"internal/dev/browser", repros, frozen, "docs/course", "examples/flaws"}},
 		{name: "hunts", builds: true, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/bundled/testdata"}},
-		{name: "fuzz", files: append(slices.Clip(withExamples), ".ci/fuzz")},
+		{name: "fuzz", files: []string{".ci/fuzz"}, random: true},
 		{name: "redis", builds: true, files: []string{"examples/redis", "integrations/native"}},
 		{name: "fleet", builds: true, files: []string{"fleet", frozen, "sim/machinetest/testdata"}},
 		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "internal/tcp"}},

@@ -63,12 +63,12 @@ func TestEachFileIsKnown(t *testing.T) {
 	}
 }
 
-func TestNoChangeSelectsTheStepWithNewSeeds(t *testing.T) {
+func TestNoChangeSelectsAStepWithNewSeeds(t *testing.T) {
 	steps, files := readRepository(t)
 	chosen := choose(steps, files)
-	hasRapid := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == "rapid" })
-	if hasRapid || len(chosen) != len(steps)-1 {
-		t.Errorf("a change of all files selects %q, want all steps but rapid", chosen)
+	hasRandom := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == "rapid" || c.step == "fuzz" })
+	if hasRandom || len(chosen) != len(steps)-2 {
+		t.Errorf("a change of all files selects %q, want all steps but rapid and fuzz", chosen)
 	}
 }
 
