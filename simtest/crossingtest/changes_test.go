@@ -32,7 +32,8 @@ var changes = []change{
 	{name: "an invariant that is always true", needs: hasNodes, setup: addTautology},
 	{name: "two equal versions", needs: hasNodes, setup: addEqualVersions},
 	{name: "ordered links", needs: overTCP, setup: func(_ *sim.World, s *runner.Setup) { s.Ordered = true }},
-	{name: "no shortcuts", config: func(c *runner.Config) { c.Guard, c.Record, c.Decisions = true, true, new(choicelog.Recorder) }},
+	{name: "no samples", needs: hasNodes, config: checkEachStep},
+	{name: "no shared variables or processes", needs: isService, config: func(c *runner.Config) { c.Record = true }},
 	{name: "a megabyte", needs: pads, style: variant{padding: 1 << 20}},
 	{name: "a kill in place of Halt", needs: halts, style: variant{exits: true}},
 	{name: "a program in place of a machine", needs: isService, style: variant{asProgram: true}},
@@ -52,6 +53,9 @@ func (c change) apply(s *runner.Scenario) *runner.Scenario {
 	}
 	return &changed
 }
+
+// checkEachStep makes the guard and the invariants look at everything. They do so in a run whose decisions are recorded.
+func checkEachStep(c *runner.Config) { c.Guard, c.Decisions = true, new(choicelog.Recorder) }
 
 // stateGroups says that a majority of the servers is needed, apart from the reliable ones, which always are.
 func stateGroups(w *sim.World, s *runner.Setup) {

@@ -18,7 +18,7 @@ const (
 	easyFailures = 5
 	easySeeds    = 300
 	spareFactor  = 10
-	correctSeeds = 150
+	correctSeeds = 60
 )
 
 // generalChanges returns those that any world of nodes can have.

@@ -47,10 +47,22 @@ func replaySaved(c *child) (checkers.Verdict, string) {
 	return verdictOfTest(c.start(c.self(), []string{replay}, "-test.run=^TestPair$/^Run$"))
 }
 
+const declaration = `package crossingtest
+
+import "testing"
+
+func TestPair(t *testing.T) {}
+`
+
 // runWritten compiles this package with the test that Seedbed writes for the failure, and runs that.
 func runWritten(c *child) (checkers.Verdict, string) {
 	broken, replay := c.saveFailure()
 	written, overlay, binary := filepath.Join(c.dir, "bug_test.go"), filepath.Join(c.dir, "overlay.json"), filepath.Join(c.dir, "bug.exe")
+
+	// Seedbed wants to find the test that has failed beside the new file.
+	if err := os.WriteFile(filepath.Join(c.dir, "pair_test.go"), []byte(declaration), 0o600); err != nil {
+		c.Fatal(err)
+	}
 	_, output := broken.start(c.self(), []string{replay, "SEEDBED_WRITE_TEST=" + written}, "-test.run=^TestPair$/^Run$")
 
 	inPackage, err := filepath.Abs("bug_test.go")
