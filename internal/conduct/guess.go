@@ -24,6 +24,8 @@ type guesser struct {
 	noted  int            // how many of those are in these maps
 
 	knowsKinds bool // the list has the kinds inside envelopes
+
+	savedTime steplist.Time // the latest that the steps so far have asked for
 }
 
 func newGuesser(c *conductor, list *steplist.List) *guesser {
@@ -45,10 +47,29 @@ func (g *guesser) play() {
 	g.takeExtras(0, nil) // of the start
 	for ; len(g.rest) > 0 && g.running(); g.rest = g.rest[1:] {
 		step, inputsBefore := &g.rest[0], g.inputs
+		if g.Relative {
+			step = g.shifted(*step)
+		}
 		g.take(step)
 		g.log.expected = nil
 		g.takeExtras(inputsBefore, g.unusedDraws(step.Draws, step.ID))
 	}
+}
+
+// shifted returns a step that keeps its distance from the one before it: see [steplist.Guess.Relative].
+func (g *guesser) shifted(s steplist.Step) *steplist.Step {
+	distance := s.At - g.savedTime
+	g.savedTime = max(g.savedTime, s.At)
+	s.At = 0
+	if distance > 0 && s.Do != steplist.Timer {
+		s.At = g.after(time.Duration(distance))
+	}
+	return &s
+}
+
+// after returns the time at which a duration will have passed, or the last one at which a step can be taken.
+func (g *guesser) after(d time.Duration) steplist.Time {
+	return steplist.Time(min(g.world.Now()+d, g.until-time.Millisecond))
 }
 
 // take is [conductor.take] with guesses.
@@ -71,7 +92,7 @@ func (g *guesser) take(s *steplist.Step) {
 	}
 	if s.Do == steplist.Timer && g.Lag > 0 {
 		late := *s
-		late.At = max(s.At, steplist.Time(min(g.world.Now()+g.Lag, g.until-time.Millisecond)))
+		late.At = max(s.At, g.after(g.Lag))
 		s = &late
 	}
 

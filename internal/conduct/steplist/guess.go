@@ -2,6 +2,7 @@ package steplist
 
 import (
 	"hash/fnv"
+	"slices"
 	"time"
 )
 
@@ -21,6 +22,10 @@ type Guess struct {
 	// Patient lets a server finish a longer new wait too, if the next step has nothing to take before. Clients always do.
 	Patient bool
 
+	// Relative makes the time of a step count from the step before it, as if all earlier ones had been as punctual as they
+	// were when the list was saved. A timer then fires when it is due today.
+	Relative bool
+
 	// Copies has the steps that were added to the list, each with the step that it repeats.
 	Copies map[int]int
 }
@@ -35,4 +40,30 @@ func (g *Guess) Toss(name string) uint64 {
 	// These multiplications spread each bit of the seed over the result, as in SplitMix64.
 	mixed := (hash.Sum64() ^ g.Seed) * 0x9e3779b97f4a7c15
 	return (mixed ^ mixed>>32) * 0xbf58476d1ce4e5b9 >> 32
+}
+
+// Scale returns a percentage of a duration, and at most the time at which every run ends.
+func Scale(d time.Duration, percent uint64) time.Duration {
+	p := time.Duration(percent)
+	if p > 0 && d/100 > time.Duration(latest)/p {
+		return time.Duration(latest)
+	}
+	return d/100*p + d%100*p/100
+}
+
+// IsDuration reports whether the answer to a choice is likely to be a random duration, such as a timeout. A choice does not
+// say what it is for, but few numbers other than nanoseconds are in this range.
+func IsDuration(domain string, value uint64) bool {
+	return domain == "rand" && value >= uint64(time.Millisecond) && value <= uint64(time.Hour)
+}
+
+// ScaleDurations returns a copy of some draws, in which the random durations are changed to a percentage.
+func ScaleDurations(draws []Draw, percent uint64) []Draw {
+	draws = slices.Clone(draws)
+	for i, d := range draws {
+		if IsDuration(d.Domain, d.Value) {
+			draws[i].Value = d.Value * percent / 100
+		}
+	}
+	return draws
 }

@@ -12,7 +12,7 @@ const (
 	guessRuns   = 200
 	guessEvents = 150_000
 
-	leastGuesses = 8 // however long their runs are
+	leastGuesses = 10 // however long their runs are
 
 	nearbyRuns        = 200
 	nearbyMachineRuns = 8

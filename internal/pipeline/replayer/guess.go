@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"seedbed.example/checkers"
@@ -55,24 +54,20 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 
 // nthGuess returns a run of the list with guesses about new names, other timeouts and another workload.
 func (r savedRun) nthGuess(n int, draw *choice.Stream) runner.Config {
-	if n < len(narrowings) {
+	if n < len(retimings) {
 		config := r.guessed(steplist.Guess{})
-		narrowTimeouts(config.Steps, narrowings[n])
+		retimings[n](config.Steps)
 		return config
 	}
-	config := r.guessed(steplist.Guess{
-		Seed:    draw.N(1 << 62),
-		Percent: []uint64{0, 50, 50, 100}[draw.N(4)],
-		Soon:    []time.Duration{0, 1, 2, 4, 8, 16, 32, 64}[draw.N(8)] * time.Millisecond,
-		Patient: draw.N(2) == 0,
-	})
+	config := r.guessed(drawGuess(draw))
 	list := config.Steps
 	if n%2 == 0 {
-		waits := waitsOf(list.Steps)
-		list.Steps = slices.DeleteFunc(slices.Clone(list.Steps), func(s steplist.Step) bool { return waits[s.ID] })
+		removeWaits(list)
 	}
-	if draw.N(2) == 0 {
-		list.Guess.Lag = time.Millisecond << draw.N(8)
+	if draw.N(4) == 0 {
+		list.Guess.Relative = true
+	} else {
+		scaleTimes(list, drawScale(draw))
 	}
 	// The failure has not needed these faults. But with other timeouts it may, to keep the order of its steps.
 	if draw.N(4) > 0 {
@@ -87,37 +82,18 @@ func (r savedRun) nthGuess(n int, draw *choice.Stream) runner.Config {
 	return config
 }
 
-// waitsOf returns the IDs of the steps in which a list only waits: a timer fires again and again, and no other step comes of
-// it. A list has as many of those as fitted between two other steps, so after a change of timeouts they put the later
-// step out of place. Without them, a run adds as many as it needs.
-func waitsOf(list []steplist.Step) map[int]bool {
-	const shortestWait = 8 // fewer may be what the failure needs, such as elections that raise a term
-	steps := make(map[int]steplist.Step)
-	for _, s := range list {
-		steps[s.ID] = s
+// drawGuess draws what is guessed about new names, and how late timers are.
+func drawGuess(draw *choice.Stream) steplist.Guess {
+	guess := steplist.Guess{
+		Seed:    draw.N(1 << 62),
+		Percent: []uint64{0, 50, 50, 100}[draw.N(4)],
+		Soon:    []time.Duration{0, 1, 2, 4, 8, 16, 32, 64}[draw.N(8)] * time.Millisecond,
+		Patient: draw.N(2) == 0,
 	}
-	isRepetition := func(s steplist.Step) bool {
-		cause := steps[s.By]
-		return s.Do == steplist.Timer && cause.Do == steplist.Timer && cause.Name == s.Name
+	if draw.N(2) == 0 {
+		guess.Lag = time.Millisecond << draw.N(8)
 	}
-	hasEffect := make(map[int]bool)
-	for i, s := range list {
-		hasEffect[s.By] = hasEffect[s.By] || !isRepetition(s)
-		if s.Within != "" && i > 0 { // a crash interrupts the step before it
-			hasEffect[list[i-1].ID] = true
-		}
-	}
-
-	waits := make(map[int]bool)
-	for _, s := range list {
-		if isRepetition(s) && !hasEffect[s.ID] {
-			waits[s.ID] = true
-		}
-	}
-	if len(waits) < shortestWait {
-		return nil
-	}
-	return waits
+	return guess
 }
 
 // guessed returns the run of the list with a guess.
@@ -125,28 +101,6 @@ func (r savedRun) guessed(guess steplist.Guess) runner.Config {
 	config := r.Reported()
 	config.Steps.Guess = &guess
 	return config
-}
-
-// narrowings are the percentages for [narrowTimeouts]. Each is tried alone, since other guesses would disturb the order that
-// it keeps.
-var narrowings = []uint64{90, 80, 50}
-
-// narrowTimeouts reduces the times and the random durations of a list to a percentage. If the code has narrowed their range,
-// the longest would otherwise wrap around and become the shortest, and a failure often needs some timeouts to be long.
-func narrowTimeouts(list *steplist.List, percent uint64) {
-	list.Without = nil // the first timeouts are not in the list, so nodes may have to wait for each other
-	list.Steps = slices.Clone(list.Steps)
-	for i := range list.Steps {
-		draws := slices.Clone(list.Steps[i].Draws)
-		for j, d := range draws {
-			isDuration := d.Domain == "rand" && d.Value >= uint64(time.Millisecond) && d.Value <= uint64(time.Hour)
-			if isDuration {
-				draws[j].Value = d.Value * percent / 100
-			}
-		}
-		list.Steps[i].Draws = draws
-		list.Steps[i].At = list.Steps[i].At * steplist.Time(percent) / 100
-	}
 }
 
 // repeatOperations lets clients send several new operations for each one of a list, whose steps then pick among their

@@ -171,55 +171,81 @@ func TestListOutlivesChangesOfTheCode(t *testing.T) {
 	}
 }
 
+// A schedule says when a ticker begins its work, and in which part of that a crash does harm.
+type schedule struct{ tick, at, from, to time.Duration }
+
 // A ticker is busy for a moment at some time, and fails if it crashes then.
 type ticker struct {
-	env  sim.Env
-	at   time.Duration
-	busy *bool // outlives a crash
+	schedule
+	env   sim.Env
+	world *sim.World
+	busy  *[2]time.Duration // from when to when; it outlives a crash
 }
 
 func (n *ticker) Start(env sim.Env) {
 	n.env = env
-	env.Always("it has not crashed while it was busy", !*n.busy)
+	crashed := n.world.Now() - steplist.ShortestDowntime
+	env.Always("it has not crashed while it was busy", crashed < n.busy[0] || crashed >= n.busy[1])
 	env.After(n.at, n.work)
-	n.tick()
+	n.beat()
 }
 
-func (n *ticker) tick() { n.env.After(time.Millisecond, n.tick) }
+func (n *ticker) beat() { n.env.After(n.tick, n.beat) }
 
-func (n *ticker) work() {
-	*n.busy = true
-	n.env.After(3*time.Millisecond, func() { *n.busy = false })
-}
+func (n *ticker) work() { *n.busy = [2]time.Duration{n.world.Now() + n.from, n.world.Now() + n.to} }
 
 func (*ticker) Receive(sim.NodeID, sim.Message) {}
 
-func TestListWaitsAsLongAsTodaysTimersNeed(t *testing.T) {
-	busyAt := func(at time.Duration) *runner.Scenario {
-		return runner.New("ticker", func(w *sim.World) runner.Setup {
-			busy := new(bool)
-			w.AddNode("ticker", func() sim.Node { return &ticker{at: at, busy: busy} })
-			return runner.Setup{Faults: "crash", Span: time.Second}
-		})
-	}
-	crash := faults.Entry{At: 301500 * time.Microsecond, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
-	s := busyAt(300 * time.Millisecond)
-	observed, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{crash}, Steps: &steplist.List{Observe: true}})
+func (s schedule) scenario() *runner.Scenario {
+	return runner.New("ticker", func(w *sim.World) runner.Setup {
+		busy := new([2]time.Duration)
+		w.AddNode("ticker", func() sim.Node { return &ticker{schedule: s, world: w, busy: busy} })
+		return runner.Setup{Faults: "crash", Without: []string{"pause"}, Span: time.Second}
+	})
+}
+
+// savedCrash returns a file whose list has a crash in the middle of the work, with or without the times of its steps.
+func (s schedule) savedCrash(t *testing.T, timed bool) *store.Repro {
+	t.Helper()
+	crash := faults.Entry{At: s.at + (s.from+s.to)/2, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	observed, err := s.scenario().Run(t.Context(), runner.Config{Plan: faults.Plan{crash}, Steps: &steplist.List{Observe: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	steps := steplist.Timed(conduct.Of(observed.World).Taken())
-	for i := range steps {
-		steps[i].At = 0
+	list := &steplist.List{Steps: steplist.StepsOf(conduct.Of(observed.World).Taken())}
+	if timed {
+		list.Steps = steplist.Timed(conduct.Of(observed.World).Taken())
 	}
-	listed, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{}, Steps: &steplist.List{Steps: steps}})
+	listed, err := s.scenario().Run(t.Context(), runner.Config{Plan: faults.Plan{}, Steps: list})
 	if err != nil || listed.Verdict != checkers.Violated {
 		t.Fatalf("the list does not fail, with the error %v", err)
 	}
-	for _, at := range []time.Duration{100 * time.Millisecond, 700 * time.Millisecond} {
-		replay := renew(t, store.NewRepro(listed), busyAt(at))
+	return store.NewRepro(listed)
+}
+
+func TestListFollowsAChangeOfTiming(t *testing.T) {
+	const ms = time.Millisecond
+	atOnce := schedule{tick: ms, at: 300 * ms, to: 3 * ms}
+	later := schedule{tick: ms, at: 300 * ms, from: 20 * ms, to: 23 * ms}
+	for _, test := range []struct {
+		name         string
+		saved, today schedule
+		timed        bool
+	}{
+		{"earlier work", atOnce, schedule{ms, 100 * ms, 0, 3 * ms}, false},
+		{"later work", atOnce, schedule{ms, 700 * ms, 0, 3 * ms}, false},
+		{"earlier work, with times", atOnce, schedule{ms, 200 * ms, 0, 3 * ms}, true},
+		{"later work, with times", atOnce, schedule{ms, 700 * ms, 0, 3 * ms}, true},
+		{"shorter work", atOnce, schedule{ms, 300 * ms, 0, ms / 10}, true},
+		{"slower ticks", atOnce, schedule{7 * ms, 300 * ms, 0, 3 * ms}, true},
+		{"faster ticks", atOnce, schedule{ms / 3, 290 * ms, 0, 3 * ms}, true},
+		{"a distance from earlier work", later, schedule{ms, 130 * ms, 20 * ms, 23 * ms}, true},
+		{"a distance from later work", later, schedule{2 * ms, 770 * ms, 20 * ms, 23 * ms}, true},
+		{"everything twice as slow", later, schedule{2 * ms, 600 * ms, 40 * ms, 46 * ms}, true},
+	} {
+		replay := renew(t, test.saved.savedCrash(t, test.timed), test.today.scenario())
 		if replay.Result.Verdict != checkers.Violated {
-			t.Errorf("if it is busy at %v, the file %s", at, replay.Conclusion())
+			t.Errorf("%s: the file %s", test.name, replay.Conclusion())
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/faults"
 	"seedbed.example/internal/pipeline/runspec"
 	"seedbed.example/internal/runner"
@@ -119,8 +120,7 @@ func (v variation) retimed(c runner.Config) runner.Config {
 	f := v.factor(15)
 	c.Overrides = slices.Clone(c.Overrides)
 	for i, o := range c.Overrides {
-		// A choice does not say what it is for, but few numbers other than nanoseconds are in this range.
-		if o.Domain == "rand" && o.Value >= uint64(time.Millisecond) && o.Value <= uint64(time.Hour) {
+		if steplist.IsDuration(o.Domain, o.Value) {
 			c.Overrides[i].Value = uint64(f.of(int64(o.Value)))
 		}
 	}
