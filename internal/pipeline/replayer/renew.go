@@ -35,7 +35,7 @@ type Options struct {
 
 	Progress func(runs int) // if not nil, is called during the search
 
-	hasFailed bool // the run of the file has, with zeros for random numbers
+	hasFailed bool // the run of the file or one near it has, with zeros for random numbers
 }
 
 func (o Options) executor() executor.Executor {
@@ -80,6 +80,12 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		return replay, nil
 	}
 
+	if sound != r && !how.hasFailed {
+		how.hasFailed, err = r.failsNearZeros(ctx, how, replay)
+		if err != nil {
+			return nil, err
+		}
+	}
 	void = cmp.Or(void, sound.exceedsMaxDelay(ctx, how, replay.Result))
 	replay, err = sound.renew(ctx, how, replay)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 )
 
 // Some stored files have the mode "zero", in which the code's own random numbers are 0 too. Correct code may fail in such a
-// run, only because its IDs or its timeouts are equal.
+// run, only because its IDs or its timeouts are equal. The reader of a file can't replace the zeros, since many real failures
+// need the timing that those give. It takes runs to tell the two apart.
 
 const onlyZerosFail = "its run fails while all the code's random numbers are 0, and no run near it fails with other numbers, " +
 	"so the failure may need equal IDs or timeouts: remove the file, and run its seed again"
@@ -53,4 +54,13 @@ func (r savedRun) confirm(ctx context.Context, how Options, withZeros *Replay) (
 		withZeros.Stale, withZeros.SameViolation = true, false
 	}
 	return withZeros, nil
+}
+
+// failsNearZeros reports whether a run fails that is near the saved one, and keeps its zeros. The times of the faults fit those
+// timeouts and no others, so such runs follow a change of timing best. But only a run with random numbers can fail the test.
+func (r savedRun) failsNearZeros(ctx context.Context, how Options, held *Replay) (bool, error) {
+	how.For = 0
+	s := r.newSearch(how, held)
+	err := s.run(ctx, []savedRun{r})
+	return s.found != nil, err
 }
