@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -28,11 +27,10 @@ type Repro struct {
 	Violation       *checkers.Violation `json:"violation"` // nil for a run without violation
 	TraceHash       sim.Hash            `json:"traceHash"`
 	Versions        Versions            `json:"versions"`
-	Stated          runner.Values       `json:"setup,omitempty"`  // the parameters that the Setup has stated by itself
-	Nodes           []string            `json:"nodes,omitempty"`  // their names, from node 1 on; nil for a bundled scenario, and before version 6
-	Draws           []Draw              `json:"draws,omitempty"`  // with which rapid has made the world, or nil
-	Search          json.RawMessage     `json:"search,omitempty"` // measurements that some older files have; only written back
-	Listed          *ListedRun          `json:"steps,omitempty"`  // nil if it has none; it hides the field of RunSpec, which is nil
+	Stated          runner.Values       `json:"setup,omitempty"` // the parameters that the Setup has stated by itself
+	Nodes           []string            `json:"nodes,omitempty"` // their names, from node 1 on; nil for a bundled scenario, and before version 6
+	Draws           []Draw              `json:"draws,omitempty"` // with which rapid has made the world, or nil
+	Listed          *ListedRun          `json:"steps,omitempty"` // nil if it has none; it hides the field of RunSpec, which is nil
 }
 
 // A Draw is a value that a test has drawn from a generator of rapid.

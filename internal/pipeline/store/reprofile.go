@@ -59,7 +59,9 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 		TraceHash *sim.Hash        `json:"traceHash"`
 		SeedText  string           `json:"seedText"`
 
-		SearchVersion int `json:"searchVersion"` // older files may have it, and it has no meaning today
+		// Older files may have these, which say nothing about the run.
+		Search        json.RawMessage `json:"search"`
+		SearchVersion int             `json:"searchVersion"`
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))
 	decoder.DisallowUnknownFields()

@@ -15,7 +15,7 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{ID: 5, Do: steplist.Deliver, Node: 2, From: 1, Name: "Vote", By: 3, N: 1, Again: true, At: 1_000_000_001},
 		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
 	}}
-	want := &Repro{Version: 5, Listed: listed, Search: []byte(`{"runs":9}`)}
+	want := &Repro{Version: 5, Listed: listed}
 	want.Scenario = "any"
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {
@@ -24,9 +24,6 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 	got, err := ReadRepro(strings.NewReader(file.String()))
 	if err != nil || got.Version != 5 || !reflect.DeepEqual(got.Listed, listed) || got.Config().Steps != nil {
 		t.Fatalf("%v, %+v from\n%s", err, got, &file)
-	}
-	if strings.Join(strings.Fields(string(got.Search)), "") != string(want.Search) {
-		t.Errorf("the measurements are %s", got.Search)
 	}
 
 	for _, c := range []struct{ old, edited, want string }{
