@@ -49,6 +49,7 @@ func checkRepro(t *testing.T, text []byte) {
 	}
 	stored := decode(t, seedbedmodule.Translate(text)).(map[string]any)
 	delete(stored, "seedbed-repro") // it may be written in a later version
+	delete(stored, "search")        // it has figures about the search that has found the run, so the reader drops it
 	checkWhole(t, "", stored, decode(t, written.Bytes()))
 }
 
