@@ -57,6 +57,9 @@ type Fixture struct {
 
 	// KeepLimits confines the script to the runs that a search could make. A timer or a message that must not wait any longer
 	// is then handled, although the script has no step for it. A fault that the Setup rules out can't be taken.
+	//
+	// If the run holds, and the script has called MayRefuse or is nil, Play then searches near it, as it does near a saved failure.
+	// It calls the script again for each of those runs, which may skip steps. So check with Script.Expect, and not with t.Error.
 	KeepLimits bool
 }
 
@@ -68,13 +71,14 @@ func (f Fixture) Play(t *testing.T, script func(s *sim.Script)) {
 	case f.Test != nil && f.World == nil && f.Scenario == nil:
 		f.playInTest(t, script)
 	case f.Test == nil && (f.World == nil) != (f.Scenario == nil):
-		f.play(t, script)
+		f.play(t, script, Options{})
 	default:
 		t.Fatal("simtest.Fixture: want exactly one of World, Scenario and Test")
 	}
 }
 
-func (f Fixture) play(t *testing.T, script func(*sim.Script)) {
+// play plays the script in the world of the fixture. The options are those with which its Test has called Run.
+func (f Fixture) play(t *testing.T, script func(*sim.Script), o Options) {
 	t.Helper()
 	p := newProperty(t, f.World)
 	if f.Scenario != nil {
@@ -89,7 +93,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script)) {
 		p.fatal(t, err.Error())
 	}
 	handler, _ := strconv.Atoi(os.Getenv(breakVariable))
-	if handler > 0 { // the test that has started this one has given the report
+	if handler > 0 && !f.KeepLimits { // the test that has started this one has given the report
 		p.breakAt(t, config, handler)
 		return
 	}
@@ -99,23 +103,37 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script)) {
 	if err != nil {
 		p.endWithError(t, err, command)
 	}
+	refusal, what := result.Refusal(), "the script fails"
+	nearby, err := f.searchNear(t, p, o, result)
+	if err != nil {
+		p.endWithError(t, err, command)
+	}
+	if nearby != nil && nearby.Result != result {
+		result, what = nearby.Result, "the test still fails: its own run holds, but "+readable(nearby.Renewal)
+	}
+	if handler > 0 { // that report may be about a run of the search
+		p.breakAt(t, result.Config, handler)
+		return
+	}
+
 	if err := p.writeTrace(result); err != nil {
 		t.Error(err)
 	}
-	if result.Refusal() != "" {
-		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the step at "+readable(result.Refusal()))
+	if refusal != "" {
+		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the step at "+readable(refusal))
 	}
 	judge.Played(result)
 	switch result.Verdict {
 	case checkers.Violated:
 		run := recorded{Result: result}
 		account, files := explained(run), p.page(t, run, "script")+p.writeDisks(t, result)
-		t.Error(report(new(triage.Case), account, "the script fails", command+p.debugLine(result, ""), files))
+		t.Error(report(new(triage.Case), account, what, command+p.debugLine(result, ""), files))
 		p.noteFailure(account, "The script fails", command)
 	case checkers.Unknown:
 		p.failWith(t, "unknown: "+readable(result.Reason))
 	default:
 		t.Logf("the run holds; checked: %s", judge.FactsOf(result).Basis.Evidence.Summary())
+		p.noteSearch(t, nearby)
 	}
 	p.debug(t, result, "")
 }
@@ -165,7 +183,7 @@ func (f Fixture) playInTest(t *testing.T, script func(*sim.Script)) {
 
 // lend reports whether a call of [Run] belongs to a [Fixture.Test], and so is to make no search. It plays the script if this is the
 // call that the fixture names.
-func lend(t *testing.T, world World) (isLent bool) {
+func lend(t *testing.T, o Options, world World) (isLent bool) {
 	t.Helper()
 	elements := strings.Split(t.Name(), "/")
 	for i := range elements {
@@ -177,7 +195,7 @@ func lend(t *testing.T, world World) (isLent bool) {
 		f := b.fixture
 		if strings.Join(elements[i+1:], "/") == f.Subtest && int(b.calls.Add(1)) == f.Call+1 {
 			f.World = world
-			f.play(t, b.script)
+			f.play(t, b.script, o)
 		}
 		return true
 	}

@@ -34,9 +34,10 @@ type Script struct {
 	c    *conductor
 	play Play
 
-	mayRefuse bool
-	refusal   string   // says which step the system has refused, and why
-	lost      []*input // by its steps
+	fitter *fitter // nil unless the run has a guess
+
+	refusal string   // says which step the system has refused, and why
+	lost    []*input // by its steps
 
 	// These are for the next step.
 	draws  []steplist.Draw
@@ -67,6 +68,9 @@ func (l *Log) runScript(play Play) *Script {
 	}
 	s := &Script{c: l.newConductor(*limits), play: play}
 	l.scripted, s.c.timersWait = true, play.Limits == nil
+	if l.list.Guess != nil {
+		s.fitter = newFitter(s, l.list)
+	}
 	s.c.begin()
 	for _, in := range s.waiting() { // an earlier script may have left some
 		if play.Limits == nil && !in.local() {
@@ -85,10 +89,14 @@ func (l *Log) runScript(play Play) *Script {
 func (s *Script) run() {
 	defer func() {
 		thrown := recover()
-		if thrown != nil && thrown != (endOfScript{}) {
+		// With a guess, the function of the script may meet a state that it was not written for.
+		if thrown != nil && thrown != (endOfScript{}) && s.fitter == nil {
 			panic(thrown)
 		}
 	}()
+	if s.fitter != nil {
+		s.fitter.takeExtras(0, nil) // of the start
+	}
 	s.finishStep()
 	s.play.Script(s)
 	if s.crash != nil {
@@ -113,17 +121,23 @@ func (s *Script) enter() {
 func (s *Script) take(step steplist.Step, do func(*steplist.Step)) (taken bool) {
 	c, l := s.c, s.c.log
 	step.ID, step.Draws = s.newID(), s.draws
+	if s.fitter != nil {
+		s.fitter.adjust(&step)
+	}
 	c.rest, s.draws = []steplist.Step{step}, nil
 	if s.crash != nil && s.crash.Node == step.Node && step.Do != steplist.Drop {
 		s.crash.ID, s.crash.Draws = s.newID(), step.Draws
 		c.rest, s.crash = append(c.rest, *s.crash), nil
 	}
 
-	earlier := len(l.taken)
+	earlier, inputsBefore := len(l.taken), c.inputs
 	do(&c.rest[0])
 	l.expected = nil
 	steps := c.rest
 	c.rest = nil
+	if s.fitter != nil {
+		s.fitter.finish(step, inputsBefore)
+	}
 	s.finishStep()
 
 	wasTaken := func(step steplist.Step) bool {
@@ -161,8 +175,9 @@ func (s *Script) finishStep() {
 
 // cannot ends the script at a step that can't be taken.
 func (s *Script) cannot(format string, args ...any) {
+	s.skipIfGuessing()
 	what := fmt.Sprintf(format, args...)
-	if !s.mayRefuse {
+	if !s.c.log.outline.MayRefuse {
 		s.fail(what, s.describeWaiting())
 	}
 	s.refusal = callstack.OwnLine(callstack.Callers(0)) + ": " + what
@@ -171,17 +186,18 @@ func (s *Script) cannot(format string, args ...any) {
 
 // fail ends the script with a violation, which names its line.
 func (s *Script) fail(what, details string) {
+	s.skipIfGuessing()
 	s.c.world.Violate("script", what, "%s: %s%s", callstack.OwnLine(callstack.Callers(0)), what, details)
 	panic(endOfScript{})
 }
 
 // MayRefuse is sim.Script.MayRefuse.
-func (s *Script) MayRefuse() { s.mayRefuse = true }
+func (s *Script) MayRefuse() { s.c.log.outline.MayRefuse = true }
 
 // Expect is sim.Script.Expect.
 func (s *Script) Expect(what string, ok bool) {
 	s.enter()
-	if !ok {
+	if !ok && s.fitter == nil { // it is about the steps as they are written
 		s.fail("it is not true that "+what, "")
 	}
 }

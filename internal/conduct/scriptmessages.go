@@ -3,6 +3,7 @@ package conduct
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ import (
 type Selection struct {
 	from, to engine.NodeID // 0 for any
 	what     string        // describes the messages that match
+	typ      reflect.Type  // of those messages; only a guess reads it
 	matches  func(engine.Message) bool
 	kind     string // "" for any
 	skip     int
@@ -22,9 +24,9 @@ type Selection struct {
 	held     *input // if it is not nil, this is the only message that is selected
 }
 
-// Select returns the selection of the oldest message between two nodes that matches. What names its type.
-func Select(from, to engine.NodeID, what string, matches func(engine.Message) bool) Selection {
-	return Selection{from: from.Node(), to: to.Node(), what: what, matches: matches}
+// Select returns the selection of the oldest message between two nodes that matches. What describes such a message.
+func Select(from, to engine.NodeID, typ reflect.Type, what string, matches func(engine.Message) bool) Selection {
+	return Selection{from: from.Node(), to: to.Node(), typ: typ, what: what, matches: matches}
 }
 
 // Kind is sim.Selection.Kind.
@@ -47,8 +49,11 @@ func (m Selection) Newest() Selection {
 
 // Fits reports whether a packet is one of those among which m selects.
 func (m Selection) Fits(p *engine.Packet) bool {
-	onLink := (m.from == 0 || p.From.Node() == m.from) && (m.to == 0 || p.To.Node() == m.to)
-	return onLink && (m.kind == "" || p.Kind.Both().Is(m.kind)) && m.matches != nil && m.matches(p.Message)
+	return m.hasLinkOf(p) && (m.kind == "" || p.Kind.Both().Is(m.kind)) && m.matches != nil && m.matches(p.Message)
+}
+
+func (m Selection) hasLinkOf(p *engine.Packet) bool {
+	return (m.from == 0 || p.From.Node() == m.from) && (m.to == 0 || p.To.Node() == m.to)
 }
 
 // waiting returns the messages that a script can deliver, the oldest first.
@@ -88,6 +93,9 @@ func (s *Script) find(m Selection) *input {
 func (s *Script) require(m Selection) *input {
 	s.enter()
 	in := s.find(m)
+	if s.fitter != nil && m.held == nil {
+		in = s.fitter.message(m)
+	}
 	if in != nil {
 		return in
 	}
@@ -152,6 +160,7 @@ func (s *Script) Has(m Selection) bool { return s.find(m) != nil }
 
 // Hold is sim.Script.Hold.
 func (s *Script) Hold(m Selection) Selection {
+	defer s.endCall()
 	in := s.require(m)
 	in.held = true
 	return Selection{held: in}
@@ -159,6 +168,7 @@ func (s *Script) Hold(m Selection) Selection {
 
 // Deliver is sim.Script.Deliver.
 func (s *Script) Deliver(m Selection) {
+	defer s.endCall()
 	in := s.require(m)
 	if !s.c.world.Up(in.packet.To) {
 		s.cannot("%s can't be delivered, since %s is down", s.describe(in), s.name(in.packet.To))
@@ -185,7 +195,10 @@ func (s *Script) deliver(in *input) (taken bool) {
 }
 
 // Drop is sim.Script.Drop.
-func (s *Script) Drop(m Selection) { s.drop(s.require(m)) }
+func (s *Script) Drop(m Selection) {
+	defer s.endCall()
+	s.drop(s.require(m))
+}
 
 func (s *Script) drop(in *input) {
 	step := s.c.deliveryOf(in)
@@ -206,6 +219,7 @@ func whyReliable(in *input) string {
 
 // Duplicate is sim.Script.Duplicate.
 func (s *Script) Duplicate(m Selection) {
+	defer s.endCall()
 	in := s.require(m)
 	if in.local() || !s.c.allowed.Duplicate {
 		s.cannot("%s can't be duplicated: %s", s.describe(in), whyReliable(in))

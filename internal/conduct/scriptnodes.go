@@ -33,6 +33,10 @@ func (s *Script) Due(node engine.NodeID, timer string) (*engine.Timer, time.Dura
 
 // Fire is sim.Script.Fire.
 func (s *Script) Fire(node engine.NodeID, timer string) {
+	defer s.endCall()
+	if s.fitter != nil {
+		timer = s.fitter.timer(node, timer)
+	}
 	b := s.running(node)
 	if s.fire(b, timer) {
 		return
@@ -65,8 +69,12 @@ func (s *Script) running(node engine.NodeID) *backlog {
 
 // Wait is sim.Script.Wait.
 func (s *Script) Wait(d time.Duration) {
+	defer s.endCall()
 	s.enter()
 	c, w := s.c, s.c.world
+	if s.fitter != nil {
+		d = s.fitter.wait(d)
+	}
 	if d < 0 || d > c.until-w.Now() {
 		s.cannot("it can't wait for %v: want from 0s to the %v that are left of the fault phase", d, c.until-w.Now())
 	}
@@ -78,6 +86,7 @@ func (s *Script) Wait(d time.Duration) {
 
 // End is sim.Script.Crash or Kill, as how says.
 func (s *Script) End(node engine.NodeID, how steplist.Action) {
+	defer s.endCall()
 	s.enter()
 	a := s.c.world.Actor(node)
 	if !a.Up && (how == steplist.Kill || !a.Cached) { // a killed process has left a page cache that a crash can lose
@@ -96,11 +105,15 @@ func (s *Script) EndIn(node engine.NodeID, how steplist.Action, when steplist.Ph
 	if step.Check() != nil || when == "" || operation < 1 || s.crash != nil {
 		s.fail("this "+string(how)+" has no place", `: want "before", "during" or "after", an operation from 1, and one interruption at a time`)
 	}
+	if s.fitter != nil {
+		step.N = s.fitter.operation(operation)
+	}
 	s.crash = &step
 }
 
 // Restart is sim.Script.Restart.
 func (s *Script) Restart(node engine.NodeID) {
+	defer s.endCall()
 	s.enter()
 	a := s.c.world.Actor(node)
 	if a.Up {
@@ -113,6 +126,7 @@ func (s *Script) Restart(node engine.NodeID) {
 
 // Begin is sim.Script.Do and Begin.
 func (s *Script) Begin(client engine.NodeID, op Operation) {
+	defer s.endCall()
 	b := s.running(client)
 	begin := func(step *steplist.Step) {
 		if !s.c.await(b, 0) {
@@ -131,6 +145,9 @@ func (s *Script) Begin(client engine.NodeID, op Operation) {
 // Go is sim.Script.Go. Add adds the client.
 func (s *Script) Go(add func() engine.NodeID) engine.NodeID {
 	s.enter()
+	if s.fitter != nil { // the function of the client may rely on the steps as they are written
+		panic(endOfScript{})
+	}
 	id := add()
 	s.c.world.RunFor(0)
 	s.finishStep()
@@ -144,6 +161,7 @@ func among(nodes []engine.NodeID) func(engine.NodeID) bool {
 
 // RunAmong is sim.Side.Until.
 func (s *Script) RunAmong(nodes []engine.NodeID, what string, done func() bool) {
+	defer s.endCall()
 	s.enter()
 	w, inside := s.c.world, among(nodes)
 	began := w.Now()
@@ -170,6 +188,7 @@ func (s *Script) whoIsDown(nodes []engine.NodeID) (words string) {
 
 // Settle is sim.Side.Settle.
 func (s *Script) Settle(nodes []engine.NodeID) {
+	defer s.endCall()
 	for range mostScriptSteps {
 		s.enter()
 		if !s.deliverAmong(among(nodes)) {

@@ -49,7 +49,7 @@ func (l *Log) Choose(topic *choice.Topic, index, n uint64) uint64 {
 	case ok:
 		draw.Value = min(given, n-1)
 	case random && l.scripted: // these stay the same if other steps are added to the script
-		draw.Value = (freshNumbers + 1).Choose(topic, index, n)
+		draw.Value = l.numbersOfScript().Choose(topic, index, n)
 	case random:
 		// This index tells the draw from all others of its topic, also in the runs from which the list was made.
 		const inStep = 1 << 63 // which no ordinary index reaches
@@ -59,6 +59,15 @@ func (l *Log) Choose(topic *choice.Topic, index, n uint64) uint64 {
 		step.Draws = append(step.Draws, draw)
 	}
 	return draw.Value
+}
+
+// numbersOfScript returns the source of the random numbers that a script does not state.
+func (l *Log) numbersOfScript() choice.Seed {
+	guess := l.list.Guess
+	if guess != nil && guess.Script.Loose {
+		return freshNumbers + 1 + choice.Seed(guess.Seed)
+	}
+	return freshNumbers + 1
 }
 
 // chooseUnlisted answers a choice that is made outside of the steps of a list.

@@ -20,7 +20,8 @@ type Log struct {
 	open  bool // steps are being noted
 	ended bool // the list has been played
 
-	scripted bool // a [Script] takes the place of the list
+	scripted bool    // a [Script] takes the place of the list
+	outline  Outline // of that script
 
 	taken    []steplist.Taken
 	account  steplist.Account // of a recorded run

@@ -28,6 +28,22 @@ type Guess struct {
 
 	// Copies has the steps that were added to the list, each with the step that it repeats.
 	Copies map[int]int
+
+	// Script is nil unless a script takes the place of the list.
+	Script *ScriptGuess
+}
+
+// A ScriptGuess is the part of a [Guess] that only a script needs. Unlike those of a list, its steps can't be read or edited
+// before they are taken.
+type ScriptGuess struct {
+	Names []string // of the messages and timers that the script asks for
+
+	// These are percentages: of the times for which the script waits, and of the random durations that it gives to nodes.
+	Waits, Durations uint64
+
+	// Loose varies single steps too: how long they wait, which of several messages they take, where they interrupt a handler,
+	// and the random numbers that the script does not state.
+	Loose bool
 }
 
 // IsExtra reports whether messages with a new name are extras.

@@ -360,7 +360,7 @@ var table = []mutation{
 	},
 	{
 		"script-skips-a-step", "internal/conduct/script.go",
-		`if !s.mayRefuse {`, `if false {`,
+		`if !s.c.log.outline.MayRefuse {`, `if false {`,
 		[]tests{{"simtest", "CannotBeTaken"}},
 	},
 	{

@@ -21,15 +21,30 @@ import (
 // Each of those is played once as it is, and the one of which most steps apply gets the other runs.
 func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) error {
 	best, mostApplied := lists[0], 0
+	nth := func(run int) runner.Config {
+		if run < len(lists) {
+			return lists[run].guessed(steplist.Guess{})
+		}
+		return best.nthGuess(run-len(lists), s.drawsOfGuess(run))
+	}
+	err := s.tryGuesses(ctx, b, nth, func(run int, result *runner.Result) {
+		applied := len(s.Listed.List) - len(skippedOf(s.Listed.List, result))
+		s.steps, s.applied = len(s.Listed.List), max(s.applied, applied)
+		if run < len(lists) && applied > mostApplied {
+			best, mostApplied = lists[run], applied
+		}
+	})
+	if s.found != nil {
+		s.found = s.withoutGuess(ctx, s.found)
+	}
+	return err
+}
+
+// tryGuesses makes the runs that nth returns until one fails, and shows each result to note.
+func (s *search) tryGuesses(ctx context.Context, b budget, nth func(run int) runner.Config, note func(run int, r *runner.Result)) error {
 	var events uint64
 	for run := 0; run < b.runs && (events < b.events || run < leastGuesses) && s.found == nil; run++ {
-		var config runner.Config
-		if run < len(lists) {
-			config = lists[run].guessed(steplist.Guess{})
-		} else {
-			config = best.nthGuess(run-len(lists), choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses"))
-		}
-		result, err := s.how.executor().Try(ctx, config)
+		result, err := s.how.executor().Try(ctx, nth(run))
 		if err := fatal(ctx, err); err != nil {
 			return err
 		}
@@ -38,18 +53,18 @@ func (s *search) playGuesses(ctx context.Context, lists []savedRun, b budget) er
 		}
 		s.guesses++
 		events += result.Counts.Events
-		applied := len(s.Listed.List) - len(skippedOf(s.Listed.List, result))
-		s.applied = max(s.applied, applied)
-		if run < len(lists) && applied > mostApplied {
-			best, mostApplied = lists[run], applied
-		}
+		note(run, result)
 		if s.fails(result.Violations) {
-			s.found = s.withoutGuess(ctx, result)
-			s.renewal = "its steps fail when they are fitted to today's code"
+			s.found, s.renewal = result, "its steps fail when they are fitted to today's code"
 		}
 		s.showProgress()
 	}
 	return ctx.Err()
+}
+
+// drawsOfGuess returns the random numbers from which the guess of a run is made.
+func (s *search) drawsOfGuess(run int) *choice.Stream {
+	return choice.NewStream(choice.Seed(s.first+run), "renewal", "guesses")
 }
 
 // nthGuess returns a run of the list with guesses about new names, other timeouts and another workload.
@@ -147,11 +162,11 @@ func (s *search) withoutGuess(ctx context.Context, guessed *runner.Result) *runn
 
 // aboutSteps returns a sentence without its period if no run has taken half of the steps of the list, and otherwise "".
 func (s *search) aboutSteps() string {
-	if s.guesses == 0 || 2*s.applied >= len(s.Listed.List) {
+	if s.guesses == 0 || 2*s.applied >= s.steps {
 		return ""
 	}
 	return fmt.Sprintf("Most of its steps no longer apply: no run has taken more than %d of the %d. "+
-		"So it may not notice if its bug comes back", s.applied, len(s.Listed.List))
+		"So it may not notice if its bug comes back", s.applied, s.steps)
 }
 
 // fails reports whether a run near the saved one fails the test. Its violation need not be the saved one: a fix may be
@@ -159,6 +174,9 @@ func (s *search) aboutSteps() string {
 func (s *search) fails(violations []checkers.Violation) bool {
 	if s.Mistake != "" { // the file is about one of the symptoms of its bug
 		return s.matches(checkers.Violated, violations) && !judge.Known(s.how.Ignore, violations)
+	}
+	if len(violations) > 0 && violations[0].Checker == "script" { // a guess has left out a step that others need
+		return false
 	}
 	// A limit that the file has for its own run says nothing about others.
 	isOfFile := s.EventLimit != 0 && len(violations) > 0 && violations[0].Checker == "event limit"

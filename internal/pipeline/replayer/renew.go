@@ -128,18 +128,23 @@ func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Repl
 		}
 		return replay, nil
 	}
+	return s.repeatFound(ctx)
+}
+
+// repeatFound makes the run that the search has found again, for its verdict.
+func (s *search) repeatFound(ctx context.Context) (*Replay, error) {
 	config := s.found.Config
-	config.Record, config.EventLimit = how.Record, r.EventLimit
-	result, err := executor.Run(ctx, how.Scenario, config)
+	config.Record, config.EventLimit = s.how.Record, s.EventLimit
+	result, err := executor.Run(ctx, s.how.Scenario, config)
 	if err != nil {
 		return nil, err
 	}
 	if result.Verdict != checkers.Violated {
 		result.SetUnknown(reason.New(reason.NotRepeatable, "a run near the saved one failed, "+
 			"and held when it was repeated: it depends on something outside of its world"))
-		return r.compare(result), nil
+		return s.compare(result), nil
 	}
-	replay = r.compare(result)
+	replay := s.compare(result)
 	replay.Renewal, replay.Nearby = s.renewal, s.guesses+s.nearby
 	return replay, nil
 }

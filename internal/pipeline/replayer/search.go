@@ -26,7 +26,8 @@ type search struct {
 	first int // the number of the run with which each part of the search begins
 
 	searched
-	applied int    // the most steps of the list that a run has taken
+	steps   int    // of the list
+	applied int    // the most of those that a run has taken
 	held    int    // of the runs near the plan
 	gone    []name // of the plan, for which others were tried
 

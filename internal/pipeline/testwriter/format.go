@@ -130,7 +130,7 @@ func (t *transcript) function() string {
 		}
 		fmt.Fprintf(&b, "%s := %s\n", strings.Join(variables, ", "), strings.Join(values, ", "))
 	}
-	b.WriteString("\n// A fix may prevent any step below. Afterwards, move this call down to the line that go test -v names.\ns.MayRefuse()\n\n")
+	b.WriteString("\n// A fix may prevent any step below. If the run holds, the test searches for the failure near these steps.\ns.MayRefuse()\n\n")
 	for rest := t.lines; len(rest) > 0; {
 		times := 1
 		for times < len(rest) && rest[times] == rest[0] {

@@ -30,7 +30,7 @@ func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text st
 	}
 	selectIf := func(condition func(sim.Message) bool) conduct.Selection {
 		matches := func(m sim.Message) bool { return (!isNamed || reflect.TypeOf(m) == typ) && condition(m) }
-		return conduct.Select(p.From, p.To, typeName, matches).Kind(kind)
+		return conduct.Select(p.From, p.To, typ, typeName, matches).Kind(kind)
 	}
 	selection := selectIf(func(sim.Message) bool { return true })
 	text = fmt.Sprintf("%s.Sent[%s](%s)", t.use(simPath), typeName, ends)

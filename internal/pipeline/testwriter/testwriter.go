@@ -158,7 +158,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool, record bool) *
 	ofConfig := len(d.details)
 	if run.Config.Steps != nil {
 		d.config.Plan = w.outline.withoutActions(d.config.Plan)
-		d.config.Steps, d.config.KeepLimits = new(steplist.List), true
+		d.config.Steps = new(steplist.List)
 		d.config.Script = func(s *sim.Script) {
 			d.details = d.details[:ofConfig] // a run may be repeated
 			d.transcript = w.newTranscript(s, has)
@@ -183,6 +183,7 @@ func configWith(run *runner.Result, has func(detail) bool) runner.Config {
 	given := run.Config
 	config := runner.Config{
 		Mistake: given.Mistake, Parameters: make(map[string]string), Plan: faults.Plan{}, Choices: choice.Calm(0).Mode(), Mixed: true,
+		KeepLimits: true,
 	}
 	for _, name := range slices.Sorted(maps.Keys(given.Parameters)) {
 		if has(detail{sort: "parameter", name: name}) {
