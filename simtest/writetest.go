@@ -53,6 +53,7 @@ func (p *property) writeTest(t *testing.T, file string, repro *store.Repro, r *r
 	test, err := testwriter.Write(t.Context(), testwriter.Request{
 		Scenario: p.scenario, Failure: r, Neighbors: p.withNeighbors(t, r).neighbors,
 		Path: path, ImportPath: packagePath(), Test: p.test, Call: calls - 1, World: p.world,
+		Stated: p.settings.config.Parameters, Ignores: p.settings.known != nil,
 	})
 	if err != nil {
 		p.fatal(t, fmt.Sprintf("%s: %s", writeTestVariable, readable(err.Error())))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
@@ -26,7 +27,10 @@ func (t *transcript) annotate(run *runner.Result) {
 
 		var parts []string
 		if own[0].Kind == sim.DeliverEvent {
-			parts = append(parts, strings.TrimPrefix(messages.Content(own[0].Cause), own[0].Name))
+			content := redact.Text(messages.Content(own[0].Cause))
+			if !strings.Contains(content, redact.Mask) { // another field may repeat a secret
+				parts = append(parts, strings.TrimPrefix(content, own[0].Name))
+			}
 		}
 		first := slices.IndexFunc(own, func(e sim.TraceEvent) bool {
 			return int(e.Node) == step.Node && (e.Kind == sim.RoleEvent || e.Kind == sim.InvokeEvent || e.Kind == sim.NoteEvent && e.Name == "log")

@@ -13,10 +13,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/runner"
 	"seedbed.example/sim/choice"
@@ -37,9 +37,10 @@ func (w *writer) format(d *draft) (test string, source []byte, err error) {
 	}
 	test = n.unique("Test " + strings.TrimSuffix(filepath.Base(w.Path), "_test.go"))
 
-	headline, _, _ := strings.Cut(d.result.Violations[0].Message, "\n")
+	violation := d.result.Violations[0]
+	headline, _, _ := strings.Cut(redact.Text(violation.Message), "\n") // a secret may have several lines
 	doc := comment(test + " plays a run that has failed with this violation:")
-	doc += "\n//\n" + strings.ReplaceAll(comment(d.result.Violations[0].Checker+": "+headline), "// ", "//\t")
+	doc += "\n//\n" + commentWith("//\t", violation.Checker+": "+headline)
 	if w.Failure.HasPrelude() {
 		doc += "\n//\n// The run begins with the Setup.Script of its world."
 	}
@@ -65,10 +66,12 @@ func (w *writer) world(n *names) (preamble, fields string) {
 		return preamble, "Scenario: all[i],\n"
 	}
 
-	importPath, identifier := splitFunction(runtime.FuncForPC(reflect.ValueOf(w.World).Pointer()).Name())
-	name, ok := n.qualified(importPath, path.Base(importPath), identifier)
-	if ok {
-		return "", "World: " + name + ",\n"
+	if !w.Ignores { // only the test knows which failures it ignores
+		importPath, identifier := splitFunction(runtime.FuncForPC(reflect.ValueOf(w.World).Pointer()).Name())
+		name, ok := n.qualified(importPath, path.Base(importPath), identifier)
+		if ok {
+			return "", "World: " + name + ",\n"
+		}
 	}
 	function, subtest, _ := strings.Cut(w.Test, "/")
 	fields = "Test: " + function + ",\n"
@@ -107,8 +110,7 @@ func settings(n *names, config runner.Config) string {
 	if len(config.Plan) > 0 {
 		var entries []string
 		for _, entry := range config.Plan {
-			text, _ := entry.MarshalJSON() // the entry has been read from JSON, or can be saved as that
-			entries = append(entries, "\t\t\t"+strings.ReplaceAll(string(text), "`", `\u0060`))
+			entries = append(entries, "\t\t\t"+entryText(entry))
 		}
 		fmt.Fprintf(&b, "Plan: `[\n%s\n\t\t]`,\n", strings.Join(entries, ",\n"))
 	}
@@ -116,6 +118,13 @@ func settings(n *names, config runner.Config) string {
 		b.WriteString("KeepLimits: true, // only what the Setup allows\n")
 	}
 	return b.String()
+}
+
+// entryText returns an entry of a plan as JSON that can stand between backquotes. JSON escapes the other characters that
+// a file of Go can't have.
+func entryText(entry faults.Entry) string {
+	text, _ := entry.MarshalJSON() // the entry has been read from JSON, or can be saved as that
+	return strings.NewReplacer("`", `\u0060`, "\ufeff", `\ufeff`).Replace(string(text))
 }
 
 // function returns the script as a function literal.
@@ -126,7 +135,7 @@ func (t *transcript) function() string {
 	for nodes := range slices.Chunk(slices.SortedFunc(slices.Values(t.nodes), t.byAddress), perLine) {
 		var variables, values []string
 		for _, node := range nodes {
-			variables, values = append(variables, t.variables[node]), append(values, fmt.Sprintf("s.Node(%q)", node))
+			variables, values = append(variables, t.variables[node]), append(values, t.address(node))
 		}
 		fmt.Fprintf(&b, "%s := %s\n", strings.Join(variables, ", "), strings.Join(values, ", "))
 	}
@@ -146,6 +155,14 @@ func (t *transcript) function() string {
 		rest = rest[times:]
 	}
 	return b.String() + "}"
+}
+
+// address returns the expression for the address of a node.
+func (t *transcript) address(node string) string {
+	if hasSecret(node) {
+		return fmt.Sprintf("%s.NodeID(%d)", t.use(simPath), t.script.Node(node))
+	}
+	return fmt.Sprintf("s.Node(%q)", node)
 }
 
 // byAddress compares the names of two nodes.
@@ -175,16 +192,5 @@ func (n *names) importBlock() string {
 var ofReport = regexp.MustCompile(`^(at|until|from \S+ to) \S+: |( until|, and restarts at| at) [\d.]+[µnm]?s\b| \(see (step|the marks) [^)]*\)$`)
 
 func neededText(needed explain.Needed) string {
-	return "Needed fault: " + ofReport.ReplaceAllString(needed.Text, "") + "."
-}
-
-// comment returns a text of the user's system as a comment, in lines of the usual length.
-func comment(text string) string {
-	const width = 108
-	return "// " + strings.Join(prose.Wrap(words(text), width), "\n// ")
-}
-
-// words splits a text of the user's system. It leaves out secrets, and all that a comment can't have.
-func words(text string) []string {
-	return strings.FieldsFunc(prose.Shorten(text), func(r rune) bool { return !unicode.IsPrint(r) || r == ' ' })
+	return "Needed fault: " + ofReport.ReplaceAllString(redact.Text(needed.Text), "") + "."
 }

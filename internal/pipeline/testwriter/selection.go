@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"time"
 
-	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/engine"
@@ -28,6 +27,9 @@ func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text st
 	if kind == "" && (hasOwnKind || !isNamed) {
 		kind = p.Kind.Name
 	}
+	if hasSecret(kind) {
+		kind = ""
+	}
 	selectIf := func(condition func(sim.Message) bool) conduct.Selection {
 		matches := func(m sim.Message) bool { return (!isNamed || reflect.TypeOf(m) == typ) && condition(m) }
 		return conduct.Select(p.From, p.To, typ, typeName, matches).Kind(kind)
@@ -43,7 +45,7 @@ func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text st
 			}
 			want := valueOf(p.Message)
 			narrower := selectIf(func(m sim.Message) bool { return valueOf(m).Equal(want) })
-			if countFitting(narrower, older) == 0 && isFitToPrint(want) {
+			if countFitting(narrower, older) == 0 && isFitToPrint(p.Message, field, want) {
 				selection = narrower
 				text = fmt.Sprintf("%s.Sent(%s, func(m %s) bool { return %s })", t.use(simPath), ends, typeName, t.equals("m."+field.Name, want))
 				break
@@ -62,12 +64,6 @@ func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text st
 		selection, text = selection.Skip(skip), text+fmt.Sprintf(".Skip(%d)", skip)
 	}
 	return sim.Selection(selection), text, earliest
-}
-
-// isFitToPrint reports whether a value is neither a long text nor a secret of the environment.
-func isFitToPrint(value reflect.Value) bool {
-	const longest = 40
-	return value.Kind() != reflect.String || value.Len() <= longest && redact.Text(value.String()) == value.String()
 }
 
 func countFitting(m conduct.Selection, packets []*engine.Packet) (n int) {

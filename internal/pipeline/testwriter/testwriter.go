@@ -39,6 +39,10 @@ type Request struct {
 	Test  string // the full name of the test that has failed
 	Call  int    // how many calls of simtest.Run that test has made before
 	World any    // the function that it has passed to Run
+
+	// These come from the options of that test, which the search near the new one has to respect.
+	Stated  map[string]string // its parameters
+	Ignores bool              // it has known failures
 }
 
 // Write creates the file, and returns the name of its test. It never replaces a file.
@@ -50,6 +54,8 @@ func Write(ctx context.Context, r Request) (test string, err error) {
 		return "", errors.New("this run does not fail, so there is nothing to write")
 	case host.Of(r.Failure.World).HasMachines():
 		return "", errors.New("only a failure of nodes can be written as a test: keep the repro file of one with machines or programs")
+	case hasSecret(r.Test):
+		return "", errors.New("the name of the test has a secret, which the new file would have to state: rename the test")
 	}
 	pkg, err := readPackage(filepath.Dir(r.Path), r.Test)
 	if err != nil {
@@ -153,7 +159,7 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool, record bool) *
 		}
 		return !omitted[x]
 	}
-	d.config = configWith(run, has)
+	d.config = w.configWith(run, has)
 	d.config.Record = record
 	ofConfig := len(d.details)
 	if run.Config.Steps != nil {
@@ -178,15 +184,18 @@ func (w *writer) try(run *runner.Result, omitted map[detail]bool, record bool) *
 	return d
 }
 
-// configWith returns the configuration of a run, with the details of which has is true.
-func configWith(run *runner.Result, has func(detail) bool) runner.Config {
+// configWith returns the configuration of a run, with the details of which has is true, and without those that have a secret.
+func (w *writer) configWith(run *runner.Result, has func(detail) bool) runner.Config {
 	given := run.Config
 	config := runner.Config{
 		Mistake: given.Mistake, Parameters: make(map[string]string), Plan: faults.Plan{}, Choices: choice.Calm(0).Mode(), Mixed: true,
 		KeepLimits: true,
 	}
 	for _, name := range slices.Sorted(maps.Keys(given.Parameters)) {
-		if has(detail{sort: "parameter", name: name}) {
+		if hasSecret(name + "=" + given.Parameters[name]) {
+			continue
+		}
+		if w.Stated[name] != "" || has(detail{sort: "parameter", name: name}) {
 			config.Parameters[name] = given.Parameters[name]
 		}
 	}
@@ -194,11 +203,14 @@ func configWith(run *runner.Result, has func(detail) bool) runner.Config {
 		config.Choices, config.Seed = given.Choices, given.Seed
 	}
 	for i, override := range given.Overrides {
-		if has(detail{sort: "override", index: i}) {
+		if !hasSecret(override.Domain) && !hasSecret(override.Subject) && has(detail{sort: "override", index: i}) {
 			config.Overrides = append(config.Overrides, override)
 		}
 	}
 	for i, entry := range run.Plan {
+		if hasSecret(entry.String()) || hasSecret(entryText(entry)) {
+			continue
+		}
 		if !explain.IsPacing(entry) || has(detail{sort: "pace", index: i}) { // the shrinker has tried to do without the others
 			config.Plan = append(config.Plan, entry)
 		}

@@ -83,8 +83,12 @@ func (t *transcript) take(i int) {
 	case steplist.Timer:
 		timer, due := t.inner().Due(node, step.Name)
 		begin(due)
-		t.note("s.Fire(%s, %s)", t.node(step.Node), t.timer(timer, step.Name))
-		s.Fire(node, step.Name)
+		name := step.Name
+		if hasSecret(name) { // the next timer of the node is mostly the same one
+			timer, name = nil, ""
+		}
+		t.note("s.Fire(%s, %s)", t.node(step.Node), t.timer(timer, name))
+		s.Fire(node, name)
 	case steplist.Operation:
 		for n, operation := range t.operations[step.ID] {
 			if n == 0 {
@@ -125,7 +129,10 @@ func (t *transcript) answer(i int) {
 	draws := t.steps[i].Draws
 	for first, draw := range draws {
 		hasTopic := func(other steplist.Draw) bool { return other.Domain == draw.Domain && other.Subject == draw.Subject }
-		if slices.IndexFunc(draws, hasTopic) < first || !t.has(detail{"draws", draw.Domain + " " + draw.Subject, i}) {
+		if slices.IndexFunc(draws, hasTopic) < first || hasSecret(draw.Domain) || hasSecret(draw.Subject) {
+			continue
+		}
+		if !t.has(detail{"draws", draw.Domain + " " + draw.Subject, i}) {
 			continue
 		}
 		var values []uint64
@@ -160,6 +167,9 @@ func (t *transcript) operate(step steplist.Step) {
 	client := sim.NodeID(step.Node)
 	inputs, ofStore := t.Failure.Inputs(step)
 	for _, in := range inputs {
+		if slices.ContainsFunc([]string{in.Key, in.Value, in.Old, in.From, in.To}, hasSecret) {
+			continue
+		}
 		t.note("s.Do(%s, %s)", t.node(step.Node), t.input(in))
 		t.script.Do(client, in)
 	}
