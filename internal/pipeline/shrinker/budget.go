@@ -105,7 +105,26 @@ func (sh *shrinker) keep() {
 		sh.hastyTrail = append(sh.hastyTrail, sh.best)
 	}
 	if smaller && sh.Smaller != nil {
+		sh.offer(r)
+	}
+}
+
+// offer gives a run to [Shrink.Smaller]. A hasty candidate is not the run that its file would give, and may fail only because
+// it has skipped time, so it is repeated first. That is costly, and is done only each time that the size has halved.
+func (sh *shrinker) offer(r *runner.Result) {
+	if !sh.hasty {
 		sh.Smaller(r)
+		return
+	}
+	size := sizeOf(r)
+	doubled := Size{Faults: 2 * size.Faults, Operations: 2 * size.Operations}
+	if sh.offered.less(doubled) || !sh.running() {
+		return
+	}
+	sh.offered = size
+	patient, _ := sh.executor().Confirm(sh.ctx, r) // it is nil after an error, and then the earlier file stays
+	if sh.reproduces(patient) {
+		sh.Smaller(patient)
 	}
 }
 
