@@ -131,5 +131,5 @@ func replayResult(repro *store.Repro, replay *replayer.Replay) string {
 	case replay.SameTrace && (!replay.OnlyListFails() || repro.Listed.Only):
 		return "Reproduced: the run is the same as the saved one, event for event."
 	}
-	return fmt.Sprintf("The file %s. The code or the file has changed: the trace hash was %v.", replay.Summary(repro), repro.TraceHash)
+	return fmt.Sprintf("The file %s. It is not the run that was saved: the trace hash was %v.", replay.Summary(repro), repro.TraceHash)
 }

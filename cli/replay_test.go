@@ -41,7 +41,7 @@ func TestReplayOfEditedFile(t *testing.T) {
 		want  string
 	}{
 		"no change":             {want: "Reproduced: the run is the same as the saved one, event for event."},
-		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "The file still fails. The code or the file has changed"},
+		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "The file still fails. It is not the run that was saved"},
 		"only the steps fail":   {edits: shorter, flags: exact, want: "The file still fails with its list of steps, but no longer with its plan."},
 		"shorter partition":     {edits: append(withoutSteps, shorter...), flags: exact, want: "unknown: the bug raft.leaseClock is still injected, but the saved run no longer triggers it"},
 		"shorter, own code":     {edits: append(correct, shorter...), want: "The file passes: its run holds, and there is no violation in "},

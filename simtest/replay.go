@@ -157,7 +157,7 @@ func sameness(repro *store.Repro, r *runner.Result) string {
 	if r.Hash == repro.ReportedHash() {
 		return fmt.Sprintf("It is the run that was saved, with the trace hash %v.", r.Hash)
 	}
-	text := fmt.Sprintf("The code or the file has changed: the trace hash is %v, and was %v.", r.Hash, repro.ReportedHash())
+	text := fmt.Sprintf("It is not the run that was saved: the trace hash is %v, and was %v.", r.Hash, repro.ReportedHash())
 	skipped := replayer.Skipped(r)
 	if skipped != "" && r.Verdict != checkers.Violated {
 		text += " " + readable(skipped) + "."
