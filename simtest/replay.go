@@ -59,6 +59,9 @@ func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) 
 
 	config.Record = true
 	result, err := p.runAlone(t, config)
+	if err == nil {
+		err = replayer.CheckDomains(t.Context(), repro, p.scenario)
+	}
 	_, byWorld := errors.AsType[*executor.TestError](err)
 	_, stuck := errors.AsType[*executor.StuckError](err)
 	if byWorld || stuck {

@@ -58,6 +58,9 @@ type savedRun struct{ *store.Repro }
 // returns an error if the run is not possible, for example because the scenario
 // does not have a parameter or the planted mistake.
 func Exact(ctx context.Context, repro *store.Repro, scenario *runner.Scenario, record bool) (*Replay, error) {
+	if err := CheckDomains(ctx, repro, scenario); err != nil {
+		return nil, err
+	}
 	r := savedRun{repro}
 	if r.Listed == nil {
 		return r.replayPlan(ctx, scenario, record)

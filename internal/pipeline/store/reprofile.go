@@ -85,6 +85,9 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	if err := file.Listed.check(); err != nil {
 		return nil, jsonfile.At(data, int64(max(bytes.LastIndex(data, []byte(`"steps"`)), 0)), err)
 	}
+	if field, err := file.checkNames(); err != nil {
+		return nil, jsonfile.At(data, int64(max(bytes.Index(data, []byte(`"`+field+`"`)), 0)), err)
+	}
 	file.Repro.TraceHash = *file.TraceHash
 	before := bytes.Index(data, *file.Plan)
 	lines := bytes.Repeat([]byte("\n"), bytes.Count(data[:before], []byte("\n"))) // for the line numbers of errors

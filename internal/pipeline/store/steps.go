@@ -75,6 +75,9 @@ func (l *ListedRun) check() error {
 		if err := step.Check(); err != nil {
 			return fmt.Errorf("steps: entry %d of the list: %w", i+1, err)
 		}
+		if err := checkUse(step); err != nil {
+			return fmt.Errorf("steps: entry %d of the list: %w", i+1, err)
+		}
 		if used[step.ID] {
 			return fmt.Errorf("steps: entry %d of the list: id: %d: want one that no other step has", i+1, step.ID)
 		}

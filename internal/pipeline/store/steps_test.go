@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/conduct/steplist"
 	"seedbed.example/internal/faults"
+	"seedbed.example/sim/choice"
 )
 
 func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
@@ -16,7 +17,8 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{ID: 6, Do: steplist.Crash, Node: 2, N: 2, Within: steplist.During},
 	}}
 	want := &Repro{Version: 5, Listed: listed}
-	want.Scenario = "any"
+	want.Scenario, want.Stated = "any", map[string]string{"bound": "1s"}
+	want.Overrides = []choice.Override{{Key: choice.Key{Domain: "network loss", Subject: "1->2 Vote"}}}
 	var file strings.Builder
 	if err := want.WriteJSON(&file); err != nil {
 		t.Fatal(err)
@@ -34,6 +36,13 @@ func TestStepsAreReadAsTheyWereWritten(t *testing.T) {
 		{`"during"`, `"in"`, "want before, during or after"},
 		{`"1.000000001s"`, `"soon"`, `"soon" is not a time`},
 		{`"again"`, `"twice"`, "twice"},
+		{`"do":"crash"`, `"do":"restart"`, "entry 3 of the list: within: the step has the action restart"},
+		{`"do":"deliver"`, `"do":"timer"`, "want those fields only for deliver and drop"},
+		{`"domain":"rand",`, ``, `entry 1 of the list: draws: missing field "domain"`},
+		{`"value":9`, `"n":-1`, "draws: n: -1"},
+		{`"domain":"network loss",`, ``, `overrides: entry 1: missing field "domain"`},
+		{`1->2`, `a->b`, `overrides: entry 1: subject: "a->b Vote": want the numbers of two nodes`},
+		{`"bound"`, `"bounds"`, `setup: "bounds": want some of bound, clients, faults`},
 	} {
 		_, err := ReadRepro(strings.NewReader(strings.Replace(file.String(), c.old, c.edited, 1)))
 		if err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), "line ") {
