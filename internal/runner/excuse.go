@@ -105,6 +105,7 @@ func (s *series) controlOf(r *Result) attempt {
 	control := s.latest.unread()
 	control.isControl, control.around.Sabotage = true, ""
 	control.config.Plan, control.config.Steps = faults.Plan{}, nil
+	control.restEvents = max(control.restEvents, restEvents) // things must get older than in a patient run that was cut short
 
 	if r.run.excused.afterRest {
 		control.mustRest = true

@@ -127,7 +127,11 @@ func (r *run) runOvertime() bool {
 	}
 
 	if budget == 0 {
-		if r.isControl && r.isHasty() && r.isService() { // nothing happens but that time passes
+		if r.isControl && r.isHasty() && r.isService() {
+			// Nothing happens but that time passes. A freeze could make things disappear, or keep a job from removing them,
+			// so the control first waits for as long as the budget of the outage allows twice.
+			lastEvent := w.Counts().Events + patientEvents
+			w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, end)
 			r.skipUntil(end)
 		}
 		w.RunUntil(end)

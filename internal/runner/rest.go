@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/host"
 	"seedbed.example/internal/watch"
 	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
@@ -12,8 +13,8 @@ import (
 )
 
 // When the clients have what they asked for, a service may still have a retry ahead that does the same again. So most runs
-// go on for [Setup.Rest] before their last checks. They skip that time, unless they repeat a failure: see skip.go and
-// restfailure.go.
+// go on for [Setup.Rest] before their last checks. They skip that time, unless they confirm another run: see skip.go,
+// restfailure.go and restpass.go.
 
 const (
 	defaultRest = 15 * time.Minute
@@ -31,6 +32,7 @@ type rest struct {
 	length   time.Duration // 0 if the run has none
 	whole    bool          // no [attempt.restLimit] has made it shorter
 	thorough bool          // see [series.waitForRest]
+	sampled  bool          // see [series.sampleRest]
 	earlier  time.Duration // see [series.earliestAbsence]
 
 	waiter sim.NodeID    // the client that looks again after it, or 0
@@ -78,6 +80,9 @@ func (r *run) drawRest() {
 		return
 	}
 	r.rest.thorough = answer == thorough
+	if host.Of(r.world).HasMachines() { // nothing else is frozen
+		r.rest.sampled = choice.NewStream(r.source, "rest", "without freezing").N(restsPerSample) == 1
+	}
 
 	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
 	if r.isControl {

@@ -41,7 +41,7 @@ func (s *series) review(failed *Result) (*Result, error) {
 			return s.aside(positiveControl(failed, repeated.around), untilSettled)
 		case InHaste:
 			repeated = repeated.unread()
-			repeated.patient = false
+			repeated.patient, repeated.waits = false, hastyWaits
 		}
 		return s.aside(repeated, untilSettled)
 	})

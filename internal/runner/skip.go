@@ -12,8 +12,9 @@ import (
 // A service that polls is as costly while a test waits for it as while it works. So runs skip most of such a wait: they
 // freeze the machines, and let them run for a moment now and then. Leases expire and retries come due all the same.
 //
-// The test has not asked for those pauses, and they may break correct code. So skipping is a shortcut: a run that fails
-// after it is made again by a patient one, which waits. See docs/decisions/search.md.
+// The test has not asked for those pauses. They may break correct code, and they may repair broken code, as when a lapsed
+// heartbeat brings back a lost job. So skipping is a shortcut, and a patient run, which waits, confirms what follows it: see
+// wait.go, restfailure.go, restpass.go and docs/decisions/search.md.
 
 const (
 	// Machines are frozen when they have had no event for quietTime, since a request that is under way would time out.
@@ -22,7 +23,10 @@ const (
 	// awakeTime is how long they run between two freezes, at least: enough for a poll and a short job.
 	awakeTime = 100 * time.Millisecond
 
-	// patientEvents is how much a patient run spends on the time that a wait has beyond [Setup.Bound]. It is twice the
+	// shortestSkip is the least time for which a freeze is worth its events.
+	shortestSkip = 2 * awakeTime
+
+	// patientEvents is how much a run spends on the time that a wait has beyond [Setup.Bound]. It is twice the
 	// budget of an outage, so that a backoff which counts ticks can end.
 	patientEvents = 2 * outageEvents
 )
@@ -44,7 +48,7 @@ func (r *run) isService() bool {
 // IsService reports whether the run is one of a service, whose trials skip time.
 func (r *Result) IsService() bool { return r.ofService }
 
-// IsReadyMade reports whether the run has a ready workload, whose clients skip time while they wait.
+// IsReadyMade reports whether the run has a ready workload, whose trials skip the time in which its clients wait.
 func (r *Result) IsReadyMade() bool {
 	run, ok := runOf(r.World)
 	return ok && run.setup.readyMade()
@@ -53,7 +57,7 @@ func (r *Result) IsReadyMade() bool {
 // Skipped returns how much of the run's time has passed with frozen machines.
 func (r *Result) Skipped() time.Duration { return r.skipped }
 
-// isHasty reports whether the run skips all the time that it can.
+// isHasty reports whether the run skips the time in which no client waits for anything.
 func (r *run) isHasty() bool { return r.maySkip && !r.patient }
 
 // skip freezes machines for most of the coming time. It only schedules that, and the caller lets the time pass.
@@ -78,7 +82,7 @@ func (r *run) skip(machines []sim.NodeID, length time.Duration) {
 		thaw := w.Freeze(machines)
 		w.At(thawAt, thaw)
 	}
-	if length >= 2*awakeTime {
+	if length >= shortestSkip {
 		lookLater()
 	}
 }
@@ -117,52 +121,4 @@ func growing(first, factor, end time.Duration) (times []time.Duration) {
 		}
 	}
 	return append(times, end)
-}
-
-// A wait is that of a client for servers to converge, after the faults.
-type wait struct {
-	client   *Client
-	deadline time.Duration
-	events   uint64 // of the world, when it began
-}
-
-// BeginWait returns a wait whose check is made at a deadline.
-func (c *Client) BeginWait(deadline time.Duration) *wait {
-	return &wait{client: c, deadline: deadline, events: c.workload.world.Counts().Events}
-}
-
-// Skips reports whether the run may skip any time.
-func (w *wait) Skips() bool { return w.client.workload.run.maySkip }
-
-// Pause is like [sim.Process.Sleep], but skips as much of the time as the run may.
-func (w *wait) Pause(length time.Duration) {
-	// A job may need several polls, so a long pause has several freezes.
-	const pieces = 4
-	r := w.client.workload.run
-	if length < time.Second || !w.Skips() {
-		w.client.Sleep(length)
-		return
-	}
-	end := r.world.Now() + length
-	for left := time.Duration(pieces); left > 0; left-- {
-		piece := max(end-r.world.Now(), 0) / left
-		r.skip(r.servers, w.skippable(piece))
-		// It is the client that waits, so the service is not taken to be stuck.
-		w.client.workload.progressed = r.world.Now() + piece
-		w.client.Sleep(piece)
-	}
-}
-
-// skippable returns how much of the coming time may be skipped.
-func (w *wait) skippable(length time.Duration) time.Duration {
-	r := w.client.workload.run
-	now := r.world.Now()
-	switch {
-	case r.isHasty(), now >= w.deadline: // after the deadline, the violation is certain
-		return length
-	case r.world.Counts().Events-w.events < patientEvents:
-		return 0
-	}
-	// After an outage the deadline may be an hour away. The servers still get the whole bound before it.
-	return min(length, w.deadline-r.setup.Bound-now)
 }

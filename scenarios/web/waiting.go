@@ -50,11 +50,14 @@ func (v *verifier) persist(about string, attempt func() error) error {
 			v.firstWrong, answered = v.world.Now(), true
 		}
 		mayBeLate := v.thorough && isWrongAnswer(err) && !v.hasRested // what is wrong after a rest has had its time
-		if err == nil || last && !mayBeLate {
-			return err
+		if last && mayBeLate {
+			err = v.persistLonger(lateness{about: about, symptom: err}, began, attempt)
 		}
-		if last {
-			return v.persistLonger(lateness{about: about, symptom: err}, began, attempt)
+		if err == nil {
+			wait.Pass()
+		}
+		if err == nil || last {
+			return err
 		}
 		v.progressed()
 		wait.Pause(min(pause, deadline-v.world.Now()))
@@ -104,7 +107,7 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 		v.process.Run(v.http.CloseIdleConnections) // whose keep-alive probes would cost more than an idle service does
 		twiceAsLong := began + 2*(w.Now()-began)
 		for w.Now() < twiceAsLong && affordable() {
-			if wait.Skips() {
+			if wait.IsHasty() {
 				wait.Pause(min(twiceAsLong, bound+longest) - w.Now())
 			} else {
 				v.sleepUntil(w.Now() + stride)

@@ -25,7 +25,9 @@ import (
 // A poller is a service that lists names, and does something else ten times a second. Its state is that of the test.
 type poller struct {
 	world     *sim.World
+	interval  time.Duration // of its polls
 	names     []string
+	hidden    []string      // names that it has, and does not list
 	restarted time.Duration // when, or 0
 	lastPoll  time.Duration
 	done      bool // see after
@@ -40,11 +42,11 @@ func (p *poller) after(delay time.Duration) bool {
 
 func pollerService(promise web.Service, poll func(*poller), change func(*poller, *scenarios.Setup)) *runner.Scenario {
 	return scenarios.New("poller", func(w *sim.World) scenarios.Setup {
-		p := &poller{world: w}
+		p := &poller{world: w, interval: 100 * time.Millisecond}
 		w.Machine("api", func() {
 			p.restarted, p.lastPoll = w.Now(), w.Now()
 			go func() {
-				for range time.Tick(100 * time.Millisecond) {
+				for range time.Tick(p.interval) {
 					poll(p)
 					p.lastPoll = w.Now()
 				}
