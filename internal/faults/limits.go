@@ -227,6 +227,27 @@ func (e Entry) clockError(span time.Duration) (node sim.NodeID, drift int, offse
 	}
 }
 
+// ClockSpread returns by how much the wall clocks of any two nodes, or of one at two times, may disagree about the age of
+// something, after a fault phase of some length. It leaves out steps of a clock, which only a test asks for.
+func (in *Injector) ClockSpread(span time.Duration) time.Duration {
+	var offsets []time.Duration // by node
+	for _, e := range in.plan {
+		node, _, offset := e.clockError(span)
+		if offset == 0 || KindOf(e.Fault) == "clockstep" {
+			continue
+		}
+		for len(offsets) <= int(node) {
+			offsets = append(offsets, 0)
+		}
+		offsets[node] = min(offsets[node]+offset, sim.MaxTime/2)
+	}
+	if len(offsets) < 2 { // no node has the number 0
+		return 0
+	}
+	slices.Sort(offsets)
+	return offsets[len(offsets)-1] + offsets[len(offsets)-2]
+}
+
 // UndoneOffset returns the largest error of a wall clock that the end of the faults has corrected, or may have.
 func (in *Injector) UndoneOffset() (largest time.Duration) {
 	undone := slices.DeleteFunc(slices.Clone(in.plan), func(e Entry) bool {
