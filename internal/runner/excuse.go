@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"slices"
 	"time"
 
 	"seedbed.example/checkers"
@@ -11,66 +10,80 @@ import (
 	"seedbed.example/sim"
 )
 
-// Only the test can excuse a violation. But the search gives some runs minutes of time for which the test has not asked, and
-// a correct system may let things expire. So Seedbed's own checks pass over a thing that is absent in such a run, and go on
+// Only the test can excuse a violation. But the search lets things get older than the test has asked for (see age.go), and
+// a correct system may let them expire. So Seedbed's own checks pass over a thing that is absent in such a run, and go on
 // looking for all other symptoms. A control then lets things get about as old without any fault. If none is absent there, a
-// fault was the cause, and the run is made again without the excuse.
+// fault was the cause, and the run is made again without the excuse. So it is if one is absent without the added time too.
 
 // excuses describes the first absence that a run has passed over. The later ones are of older things.
 type excuses struct {
-	used      bool
-	age       time.Duration // that no thing has exceeded by then
-	afterRest bool          // otherwise it has followed an outage
+	used bool
+	age
+	byRest bool // it has followed the default rest, which a run with a given plan has too
 }
 
-// ExcusesAbsence reports whether the client may pass over a thing that is absent now. If so, the run counts that.
-func (c *Client) ExcusesAbsence() bool { return c.workload.run.excuseAbsence() }
-
-func (r *run) excuseAbsence() bool {
-	var advice string
-	switch {
-	case r.strict:
-		return false
-	case r.rest.over && r.setup.Rest == 0:
-		advice = "If they must last, set Setup.Rest to how long"
-	case r.hasUnaskedOutage():
-		advice = `If they must outlast an outage, add "outage" to Setup.With`
-	default:
+// ExcusesAbsence reports whether the client may pass over a thing that has been absent since a time. If so, the run counts that.
+func (c *Client) ExcusesAbsence(since time.Duration) bool {
+	r := c.workload.run
+	a := r.ageAt(since)
+	// A thing that is late for a good reason may expire before it appears.
+	waited := min(r.world.Now()-since, r.patience())
+	a.waited = max(waited-r.setup.Bound, 0)
+	if !r.mayHaveExpired(a) {
 		return false
 	}
-	if !r.excused.used {
-		r.excused = excuses{used: true, age: r.world.Now() - r.origin, afterRest: r.rest.over && r.setup.Rest == 0}
-		w := r.world
-		watch.Examined(w).Count("", evidence.ExcusedExpiry, 1)
-		watch.Examined(w).Omit("whether things last for minutes, since some disappear even without a fault. " + advice)
-	}
+	r.excuseAbsence(a)
 	return true
 }
 
-// hasUnaskedOutage reports whether it is only the search that has made the fault phase last for minutes.
-func (r *run) hasUnaskedOutage() bool {
-	isDrawn := r.drawsPlan && r.setup.ownPlan == nil
-	return r.overtime.lasted > 0 && (isDrawn || r.isControl) && !slices.Contains(r.setup.With, "outage")
+// mayHaveExpired reports whether the run may pass over a thing that is absent at an age.
+func (r *run) mayHaveExpired(a age) bool {
+	switch {
+	case r.strict:
+		return false
+	case r.isControl: // the time that it was given must have passed
+		return a.afterRest || r.overtime.lasted > 0 && a.stated > 0
+	case r.followsDefaultRest(a):
+		return true
+	}
+	return r.choosesFaults() && a.hasGrown() && !r.scenario.general // nothing expires in a bundled scenario
+}
+
+func (r *run) followsDefaultRest(a age) bool { return a.afterRest && r.setup.Rest == 0 }
+
+// excuseAbsence counts the first absence that the run passes over.
+func (r *run) excuseAbsence(a age) {
+	if r.excused.used {
+		return
+	}
+	r.excused = excuses{used: true, age: a, byRest: r.followsDefaultRest(a)}
+	advice := "Faults delay the checks and set clocks wrong, so let things last longer in the test"
+	switch {
+	case r.excused.byRest:
+		advice = "If they must last, set Setup.Rest to how long"
+	case r.overtime.lasted > 0 && a.stated == 0:
+		advice = `If they must outlast an outage, add "outage" to Setup.With`
+	}
+	examined := watch.Examined(r.world)
+	examined.Count("", evidence.ExcusedExpiry, 1)
+	examined.Omit("whether things last for minutes, since some disappear even without a fault. " + advice)
 }
 
 func (s *series) needsControl(r *Result) bool {
 	return r.run != nil && r.run.excused.used && !s.upheld && !r.hurried
 }
 
-// controlExcuses returns the result that it has got if a control needs the excuse too.
+// controlExcuses returns the result that it has got if controls show that things expire.
 func (s *series) controlExcuses(r *Result) (*Result, error) {
-	// A failure is shrunk and saved with its plan, and a given plan asks for its outage. So a failure can't rest on an
-	// excuse for that.
-	if r.Verdict != checkers.Violated || r.overtime.lasted == 0 {
-		earliest, err := s.earliestAbsence(r)
+	// A failure is shrunk and saved with its plan, and a given plan asks for all that its faults do. So a failure can rest
+	// only on the excuse for the default rest.
+	survivesSaving := r.run.excused.byRest && r.overtime.lasted == 0
+	if r.Verdict != checkers.Violated || survivesSaving {
+		var err error
+		s.upheld, err = s.showsExpiry(r)
 		if err != nil {
 			return nil, err
 		}
-		control, err := s.aside(s.controlOf(earliest), untilWaited)
-		if err != nil {
-			return nil, err
-		}
-		s.upheld = control.run.excused.used
 	}
 	if s.upheld {
 		return r, nil
@@ -79,12 +92,40 @@ func (s *series) controlExcuses(r *Result) (*Result, error) {
 	return s.begin()
 }
 
+// controlFactor is how many times as old things get in a control as in its run. A restart shifts the turns of a job that
+// removes what has expired, so without one it may take up to twice as long.
+const controlFactor = 2
+
+// showsExpiry reports whether a thing is absent without any fault, and only because of time that Seedbed has added.
+func (s *series) showsExpiry(r *Result) (bool, error) {
+	r, err := s.earliestAbsence(r)
+	if err != nil {
+		return false, err
+	}
+	excused := r.run.excused
+	unasked := min(excused.span+excused.added, sim.MaxTime/4/controlFactor)
+	older, err := s.aside(s.controlOf(r, excused.stated+controlFactor*unasked+excused.waited), untilWaited)
+	if err != nil || !older.run.excused.used {
+		return false, err
+	}
+	if excused.byRest && excused.stated == 0 { // the checks before the rest have passed
+		return true, nil
+	}
+
+	// A bug that needs no fault is no expiry, and neither is a lifetime that is shorter than the test demands.
+	asked := s.controlOf(r, excused.stated)
+	asked.strict = true
+	younger, err := s.aside(asked, untilWaited)
+	if err != nil {
+		return false, err
+	}
+	return younger.Verdict != checkers.Violated, nil
+}
+
 // earliestAbsence returns the same run with a shorter rest if a thing is absent even then, and otherwise the run that it has
 // got. A fault may have lost a thing long before it would have expired.
 func (s *series) earliestAbsence(r *Result) (*Result, error) {
-	// A wrong wall clock makes things seem minutes older, which only the whole rest leaves room for.
-	hadWrongClock := r.run.HasInjected("clockjump", "clockoffset", "clockfreeze")
-	if !r.run.excused.afterRest || r.rest.earlier >= r.rest.lasted || hadWrongClock {
+	if !r.run.excused.byRest || r.rest.earlier >= r.rest.lasted {
 		return r, nil
 	}
 	sooner := s.latest.unread()
@@ -96,35 +137,25 @@ func (s *series) earliestAbsence(r *Result) (*Result, error) {
 	return r, nil
 }
 
-// controlFactor is how many times as old things get in a control as in its run. A restart shifts the turns of a job that
-// removes what has expired, so without one it may take up to twice as long.
-const controlFactor = 2
-
-// controlOf returns the run that has the minutes of another, and no fault.
-func (s *series) controlOf(r *Result) attempt {
+// controlOf returns a run without faults in which some time passes after the span, before the check that has missed a thing.
+func (s *series) controlOf(r *Result, length time.Duration) attempt {
 	control := s.latest.unread()
 	control.isControl, control.around.Sabotage = true, ""
-	control.config.Plan, control.config.Steps = faults.Plan{}, nil
+	control.config.Plan, control.config.Steps, control.config.LimitPlan = faults.Plan{}, nil, false
+	control.restLimit = noRest
 	control.restEvents = max(control.restEvents, restEvents) // things must get older than in a patient run that was cut short
 
-	if r.run.excused.afterRest {
-		control.mustRest = true
-		control.restLimit = controlFactor * min(r.run.excused.age, sim.MaxTime/2/controlFactor)
-		if r.run.longestValue > 0 { // a cache evicts things by their size
-			control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.longestValue}}}
-		}
-		return control
+	excused := r.run.excused
+	length = min(length, sim.MaxTime/2)
+	switch {
+	case length == 0:
+	case excused.afterRest:
+		control.mustRest, control.restLimit = true, length
+	default: // the control has the time of an outage, and does not inject it
+		control.config.Plan = faults.Plan{{For: excused.span + length, Fault: faults.Outage{Node: 1, Then: "isolate"}}}
 	}
-
-	// The control has the time of the outage, and does not inject it.
-	outage, isOutage := r.overtime.entry.Fault.(faults.Outage)
-	if !isOutage { // a fault has waited, and any outage lets that time pass
-		outage = faults.Outage{Node: 1, Then: "isolate"}
+	if excused.afterRest && r.run.longestValue > 0 { // a cache evicts things by their size
+		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.longestValue}}}
 	}
-	outage.Events = 0
-	withBackoff := r.Simulated - r.rest.lasted
-	length := max(controlFactor*min(r.overtime.lasted, sim.MaxTime/controlFactor), withBackoff)
-	control.config.Plan = faults.Plan{{At: r.overtime.entry.At, For: length, Fault: outage}}
-	control.restLimit = noRest
 	return control
 }

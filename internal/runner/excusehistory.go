@@ -13,18 +13,21 @@ import (
 
 // excusesAll reports whether the run passes over all violations that [Setup.Check] has returned.
 func (r *run) excusesAll(found []checkers.Violation) bool {
-	// A rest has no part in this, since the clients have finished before it.
-	if !r.hasUnaskedOutage() {
-		return false
-	}
 	operations := r.world.History().Operations()
+	first := r.world.Now()
 	for _, v := range found {
 		// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
-		if v.Counterexample == nil || v.Counterexample.Unexplained.Return <= r.overtime.began || !showsAbsence(&v, operations) {
+		if v.Counterexample == nil || !showsAbsence(&v, operations) {
 			return false
 		}
+		first = min(first, v.Counterexample.Unexplained.Return)
 	}
-	return r.excuseAbsence()
+	youngest := r.ageAt(first)
+	if !r.mayHaveExpired(youngest) {
+		return false
+	}
+	r.excuseAbsence(youngest)
+	return true
 }
 
 // showsAbsence reports whether an answer is wrong only in that it lacks something.

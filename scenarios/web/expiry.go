@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// The search gives some runs minutes of time for which the test has not asked, and a correct service may let things expire.
+// The search lets things get older than the test has asked for, and a correct service may let them expire.
 // This file recognizes that symptom. The run decides whether it excuses it, and tests that with a control.
 //
 // A saved failure is replayed without this excuse, and must be the same run. So no function here makes a request.
@@ -20,7 +20,7 @@ func (s *session) excusesLoss(r *record, seen sighting) bool {
 }
 
 func (s *session) excusesAbsence() bool {
-	excused := s.client.ExcusesAbsence()
+	excused := s.client.ExcusesAbsence(s.firstWrong)
 	s.hasExcusedLoss = s.hasExcusedLoss || excused
 	return excused
 }

@@ -61,10 +61,10 @@ func (u *user) replayDeletion(original, r *record) {
 	}
 }
 
-// awaitChecksOfOriginal lets things get as old as they were in the original run, since they may expire. They may also
+// awaitChecksOfOriginal lets things get as old as they seemed in the original run, since they may expire. They may also
 // belong to a session.
 func (s *session) awaitChecksOfOriginal() {
-	s.sleepUntil(s.origin + s.original.firstWrong - s.original.origin)
+	s.sleepUntil(s.origin + s.original.firstWrong - s.original.origin + s.original.clockError)
 	if s.original.loggedOut {
 		s.loggedIn = false
 	}

@@ -28,6 +28,7 @@ type reviewState struct {
 
 	accusation   *accusation   // nil unless a check has ended the run
 	firstWrong   time.Duration // when the latest check had its first wrong answer, or else when it began
+	clockError   time.Duration // how much older than they are things may seem to the service
 	waitedLonger time.Duration // by that check, after the bound
 	late         *lateness     // the first one, or nil
 }

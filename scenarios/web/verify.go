@@ -25,6 +25,7 @@ func (s *session) verify() {
 	}
 	s.listings = nil
 	s.recorded, s.calm = false, true
+	s.clockError = s.client.ClockError()
 	s.noteEndings()
 	v := &verifier{session: s, view: s.newView(), patience: s.client.Patience()}
 	v.lastTrials = v.newTrials("last")
