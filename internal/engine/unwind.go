@@ -78,6 +78,12 @@ func (w *World) handlePanic(thrown any) {
 	if !ok {
 		p = Panic{thrown, callstack.Callers(0)}
 	}
+	w.ViolateByPanic(who, p.Value, callstack.OfHandler(p.Stack))
+	w.tellEnd(who, false)
+}
+
+// ViolateByPanic reports the panic of a node, a machine or a program. If who is nil, it was none of them.
+func (w *World) ViolateByPanic(who *Actor, value any, frames string) {
 	name, printed := "the simulation", ""
 	if who != nil {
 		name = fmt.Sprintf("%s (node %v)", who.Name, who.id)
@@ -85,9 +91,7 @@ func (w *World) handlePanic(thrown any) {
 	if who != nil && who.Guest != nil {
 		printed = who.Guest.PrintedLast()
 	}
-	frames := callstack.OfHandler(p.Stack)
-	w.Violate("panic", callstack.PanicFunction(frames), "%s panicked: %s\n%s%s", name, callstack.PanicText(p.Value), frames, printed)
-	w.tellEnd(who, false)
+	w.Violate("panic", callstack.PanicFunction(frames), "%s panicked: %s\n%s%s", name, callstack.PanicText(value), frames, printed)
 }
 
 // A Panic is one in a coroutine or a guest, with its stack.
