@@ -195,8 +195,7 @@ func (p *inChild) Died(d child.Death) {
 		p.excusePanic(d.Text, frames)
 		return
 	default:
-		p.host.Violate("panic", callstack.PanicFunction(frames), "%s (node %v) panicked: %s\n%s%s",
-			p.Name, p.ID(), callstack.PanicText(d.Text), frames, p.PrintedLast())
+		p.host.ViolateByPanic(p.Actor, d.Text, frames)
 	}
 	p.Stopping = engine.NotStopping // it has not stopped as it was asked to
 	p.kill()

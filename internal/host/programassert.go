@@ -72,7 +72,7 @@ func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 	disk := p.diskFaults()
 	if a.AboutError() && (disk.Corrupt || disk.Failed && !a.AboutOtherError()) {
 		p.Log("the assertion %q has failed, which the faults of the disk excuse", a.Message)
-		p.excuse(evidence.ExcusedAssertions, "a failed assertion", a.Brief())
+		p.excuse(evidence.ExcusedAssertions, "a failed assertion", a.Brief(), disk)
 		p.rearmAssertions(a)
 		return
 	}

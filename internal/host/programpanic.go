@@ -13,14 +13,11 @@ import (
 	"seedbed.example/internal/watch/evidence"
 )
 
-// mayPanic reports whether a panic is no violation. Wrong data can lead to any panic. Many programs also panic on purpose with
-// the error of their disk, but any other panic is a bug in the handling of that error. The disks of clients have no faults.
+// mayPanic reports whether a panic is no violation. As for a node, it is one whatever the disk has done to the data. But where
+// a node halts with the error of its disk, many programs panic with that error on purpose, and that counts as their halt. Any
+// other panic is a bug in the handling of the error. The disks of clients have no faults.
 func (p *linuxProgram) mayPanic(text string, ofRuntime bool) bool {
-	if p.Process != nil {
-		return false
-	}
-	disk := p.diskFaults()
-	return disk.Corrupt || disk.Failed && !ofRuntime && p.carriesDiskError(text)
+	return p.Process == nil && p.failed && !ofRuntime && p.carriesDiskError(text)
 }
 
 // carriesDiskError reports whether a panic has the error of a disk in its text. A structured logger has it in the line that
@@ -53,7 +50,11 @@ func (p *linuxProgram) diskFaults() crashloop.Disk {
 func (p *linuxProgram) excusePanic(value any, frames string) {
 	text := fmt.Sprint(value)
 	p.exited = excusedPanic{text, frames}
-	p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames))
+	p.countExcusedPanic(text, frames)
+}
+
+func (p *linuxProgram) countExcusedPanic(text, frames string) {
+	p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames), crashloop.Disk{Failed: true})
 }
 
 // An excusedPanic is the reason for an exit.
@@ -83,10 +84,10 @@ func (p *linuxProgram) causeOfExit(reason error) string {
 }
 
 // excuse counts a failure of the program that the faults of its disk excuse, and lists its text.
-func (p *linuxProgram) excuse(item, what, text string) {
+func (p *linuxProgram) excuse(item, what, text string, by crashloop.Disk) {
 	w := p.host
 	w.Examined.Count("", item, 1)
-	w.Examined.AddDiskExcuse(evidence.NewDiskExcuse(what, p.Name, text, p.diskFaults().Faults()))
+	w.Examined.AddDiskExcuse(evidence.NewDiskExcuse(what, p.Name, text, by.Faults()))
 }
 
 // recovered judges a panic that has ended the handler of a request, and after which the program goes on.
@@ -94,7 +95,7 @@ func (p *linuxProgram) recovered(text string, ofRuntime bool, frames string) {
 	w := p.host
 	if p.mayPanic(text, ofRuntime) {
 		p.Log("a handler has panicked, which the faults of the disk excuse: %s", text)
-		p.excuse(evidence.ExcusedPanics, "a panic", panicInBrief(text, frames))
+		p.countExcusedPanic(text, frames)
 		return
 	}
 	// Middleware may recover a panic and raise it again. Only the first time has the stack of the mistake.

@@ -101,18 +101,31 @@ func post(url string, http2 bool) {
 	}
 }
 
-func TestCorruptDataExcusesAnErrorOfTheRuntime(t *testing.T) {
+func TestCorruptDataExcusesAnExitButNoPanic(t *testing.T) {
 	rot := faults.Plan{{For: time.Second, Fault: faults.BitRot{Node: 1, Rate: choice.Always}}}
-	got := verdictOf(t, rot, func(w *sim.World) {
-		w.Machine("reader", func() {
-			file, _ := os.Create("/index")
-			file.Write([]byte{0})
-			file.Sync()
-			index, _ := os.ReadFile("/index")
-			_ = []string{"the only entry"}[index[0]]
+	for want, onDamage := range map[string]func(index byte){
+		`^violated: panic: .*index out of range`: func(index byte) { _ = []string{"the only entry"}[index] },
+		`^violated: panic: .*checksum mismatch`:  func(byte) { panic("checksum mismatch") },
+		`^violated: recovered panic: .*no use`: func(byte) {
+			go http.ListenAndServe(":80", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { giveUp() }))
+			time.Sleep(time.Millisecond)
+			post("http://localhost/", false)
+		},
+		`^holds: `: func(byte) { os.Exit(1) },
+	} {
+		got := verdictOf(t, rot, func(w *sim.World) {
+			w.Machine("reader", func() {
+				file, _ := os.Create("/index")
+				file.Write([]byte{0})
+				file.Sync()
+				index, _ := os.ReadFile("/index")
+				if index[0] != 0 {
+					onDamage(index[0])
+				}
+			})
 		})
-	})
-	matches(t, "bit rot", got, `^holds: .*panics? \w+ excused.*a panic of reader .*: runtime error: index out of range.*Without: \[\]string\{"bitrot"`)
+		matches(t, "bit rot", got, want)
+	}
 }
 
 // Package sync recovers a panic and panics again, which would give all such bugs one name.
