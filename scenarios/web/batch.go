@@ -61,6 +61,7 @@ func (s *session) tryBatch() error {
 		return fmt.Errorf("the first batch was acknowledged, but has not created %s: Service.Batch must create {name.0}, "+
 			"{name.1} and {name.2} so that each matches Service.Want", sketch.And(absent))
 	}
+	s.landings.add(&s.firstBatch.creation)
 	return nil
 }
 

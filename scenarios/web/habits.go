@@ -14,7 +14,8 @@ type habits struct {
 	readsByID bool   // a thing can't be found without the answer to its creation; only known if a promise needs it
 	mentions  int    // how often the answer for a thing has its name
 
-	thingsHaveErrors bool // the acknowledgement of the first thing looks like an error
+	usualTone tone // of the acknowledgement of the first thing, which may look like an error
+	landings  landings
 
 	// Some services answer a read of a thing that does not exist with an ordinary error.
 	failsForMissing bool
@@ -27,7 +28,7 @@ type habits struct {
 // that is there from one that is not.
 func (s *session) learn(first *record, seen sighting) error {
 	s.sightings = []sighting{seen}
-	s.thingsHaveErrors = isErrorAnswer(first.creation.text)
+	s.usualTone = toneOf(&first.creation.reply)
 	if s.Idempotent {
 		s.mentions = countMentions(seen.answers, first.Name)
 	}

@@ -71,6 +71,7 @@ func (u *user) createConcurrently(t Thing) {
 	r.repetitions, r.creation = len(replies)-1, together
 	for _, one := range replies {
 		together.reply = one
+		u.rejectRefusal(&together)
 		u.notBefore = max(u.notBefore, together.ended+one.retryAfter())
 		u.noteAttempt(r, together)
 	}

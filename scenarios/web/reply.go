@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
+	"slices"
 	"time"
 )
 
@@ -17,6 +18,7 @@ type reply struct {
 	header     http.Header // of that response
 	url        *url.URL    // of the last request
 	redirected bool        // that request has followed a redirect
+	page       string      // the path and query of the page to which that request was sent on for its result, or ""
 	requested  string      // the last URL that the call has asked for itself
 	location   string      // see [Thing.Location]
 	question   string      // the URLs and bodies of all requests
@@ -80,7 +82,7 @@ func (o *observer) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 	r.redirected = request.Response != nil
 	if !r.redirected {
-		r.requested = request.URL.String()
+		r.requested, r.page = request.URL.String(), ""
 		request = o.page.aim(request)
 	}
 	r.url, r.status, r.header = request.URL, 0, nil
@@ -102,8 +104,16 @@ func (o *observer) RoundTrip(request *http.Request) (*http.Response, error) {
 	if location != "" {
 		r.location = resolve(request.URL.String(), location)
 	}
+	target, err := response.Location()
+	if err == nil && slices.Contains(redirectsToPage, response.StatusCode) {
+		r.page = target.RequestURI()
+	}
 	return response, nil
 }
+
+// redirectsToPage has the statuses after which a client gets a page. After the others it sends the same request elsewhere,
+// such as to a leader.
+var redirectsToPage = []int{http.StatusMovedPermanently, http.StatusFound, http.StatusSeeOther}
 
 // CloseIdleConnections is for [http.Client.CloseIdleConnections].
 func (o *observer) CloseIdleConnections() { (&http.Client{Transport: o.next}).CloseIdleConnections() }

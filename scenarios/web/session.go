@@ -63,7 +63,7 @@ func (s *session) delete(r *record) error {
 	c := change{verb: deleting, began: s.world.Now()}
 	c.reply = s.call("delete "+r.Name, s.Delete, r.Thing)
 	c.ended = s.world.Now()
-	s.rejectErrorAnswer(&c)
+	s.rejectRefusal(&c)
 	r.denied = errors.Is(c.err, fs.ErrNotExist)
 	switch {
 	case c.err == nil:
@@ -81,7 +81,7 @@ func (s *session) change(v verb, call Call, t Thing) change {
 	c := change{verb: v, began: s.world.Now()}
 	c.reply = s.callOnce(string(v)+" "+t.Name, call, t)
 	c.ended = s.world.Now()
-	s.rejectErrorAnswer(&c)
+	s.rejectRefusal(&c)
 	return c
 }
 

@@ -80,10 +80,19 @@ func (t *trial) advanceCreation(s *session) error {
 	if !slices.ContainsFunc(t.candidates, awaited) {
 		t.attempts++
 		r := s.create(Thing{Name: fmt.Sprint(t.prefix, t.attempts, "item"), Host: t.host})
-		if !r.created {
+		switch {
+		case errors.Is(r.creation.err, errOtherPage): // the page of a success may have changed, so it is worth looking
+			r.doubtful, r.Thing = true, r.identified(&r.creation.reply)
+		case !r.created:
 			return r.creation.err
 		}
 		t.candidates = append(t.candidates, r)
+	}
+
+	// A service may refuse for a while, and each refusal would cost a read in all later rounds.
+	const mostRefused = 4
+	for len(t.candidates) > mostRefused && !t.candidates[0].created {
+		t.candidates = t.candidates[1:]
 	}
 
 	var loss, doubt error
@@ -91,6 +100,8 @@ func (t *trial) advanceCreation(s *session) error {
 	for _, r := range t.candidates {
 		seen, err := view.find(r)
 		switch {
+		case !r.created && (err != nil || !seen.there):
+			doubt = cmp.Or(doubt, r.creation.err)
 		case lacksID(err):
 			r.doubtful, doubt = true, cmp.Or(doubt, err)
 		case err != nil:
@@ -128,6 +139,9 @@ func (t *trial) advanceDeletion(s *session) error {
 	}
 }
 
+// secondTrial is the prefix of the trial that shows the pages of a success once more.
+const secondTrial = "second"
+
 // ready is [scenarios.Setup.Ready]. A mistake in any call of the service shows here, before there is a fault to blame.
 func (l *workload) ready(p *sim.Process) error {
 	if l.probe == nil {
@@ -135,8 +149,16 @@ func (l *workload) ready(p *sim.Process) error {
 		l.trials = l.newTrials("first")
 	}
 	for ; len(l.trials) > 0; l.trials = l.trials[1:] {
-		if err := l.trials[0].advance(l.probe); err != nil {
+		t := l.trials[0]
+		if err := t.advance(l.probe); err != nil {
 			return err
+		}
+		l.landings.add(&t.thing.creation)
+		if t.thing.deleted {
+			l.landings.add(&t.thing.deletion)
+		}
+		if len(l.trials) == 1 && t.prefix != secondTrial && l.landings.needsAnotherTrial() {
+			l.trials = append(l.trials, &trial{prefix: secondTrial, host: t.host})
 		}
 	}
 	if err := l.probe.tryBatch(); err != nil {
