@@ -244,6 +244,10 @@ func (g *generator) entry(d *draw) Entry {
 	if _, clog := e.Fault.(Clog); clog && e.For == 0 {
 		e.For = d.shape.Span - e.At
 	}
+	// Only what is read can rot. Real code reads its files seldom, and gets too few runs for faults that meet no read.
+	if _, rot := e.Fault.(BitRot); rot && d.shape.Machines && e.For > 0 {
+		e.For = d.shape.Span - e.At
+	}
 	return e
 }
 
