@@ -82,6 +82,12 @@ func (g *guesser) take(s *steplist.Step) {
 		g.drop(b, s, g.find)
 		return
 	}
+	if s.Do == steplist.Operation || s.Do == steplist.Deliver {
+		g.finishDiskWaits(b)
+	}
+	if s.Do == steplist.Deliver && s.From != 0 && g.find(s) == nil {
+		g.finishDiskWaits(g.backlog(engine.NodeID(s.From)))
+	}
 	if s.Do != steplist.Deliver && s.Do != steplist.Timer {
 		g.conductor.take(s)
 		return
@@ -237,6 +243,24 @@ func (g *guesser) hasTaken(id int) bool {
 	g.noteTaken()
 	_, taken := g.names[id]
 	return taken
+}
+
+// finishDiskWaits lets a process finish the operations on its disk that the list lacks. It can take no other step before that.
+func (g *guesser) finishDiskWaits(b *backlog) {
+	const most = 8 // it may do nothing else
+	diskWait := &steplist.Step{Do: steplist.Timer, Name: engine.DiskWait}
+	isListed := func(in *input) bool {
+		return slices.ContainsFunc(g.rest, func(s steplist.Step) bool {
+			return s.Name == engine.DiskWait && s.Node == int(b.actor.ID()) && s.By == g.parentOf(in)
+		})
+	}
+	for range most {
+		in := b.firstTimer(diskWait)
+		if in == nil || isListed(in) || !g.running() {
+			return
+		}
+		g.takeExtra(b, in, nil)
+	}
 }
 
 // finishWait fires a new timer that the cause of a step has set, since the step's message or timer may follow from that.

@@ -30,19 +30,23 @@ func reproOf(t *testing.T, file string) *store.Repro {
 // A violation has the fields that the command prints.
 type violation struct{ Checker, Kind, Message string }
 
-// In these files a newly elected leader answers a read too early, which their injected bug no longer lets it do.
-var readsOfNewLeaders = []string{
+// The run of each of these files has become one that holds.
+var outdatedRuns = []string{
+	// A newly elected leader answers a read too early, which their injected bug no longer lets it do.
 	"raft-staleLeaderRead-2-d2a99a8c.repro.json",
 	"raft-staleLeaderRead-5-083c5201.repro.json",
 	"raft-staleLeaderRead-11-6b07893c.repro.json",
 	"raft-staleLeaderRead-15-34cc30ff.repro.json",
 	"bc56e20e/hunts/raft/raft-staleLeaderRead-1244-4a657bbf.repro.json",
 	"cda66467/hunts/raft/raft-staleLeaderRead-1244-e982f2db.repro.json",
+
+	// A server loses its page cache by halting, for which it now needs a crash.
+	"lsm-syncAgain-201-84b5f483.repro.json",
 }
 
 // failsNearby reports whether a file is one of those. It checks that a replay then finds the violation near its run.
 func failsNearby(t *testing.T, file string) bool {
-	if !slices.ContainsFunc(readsOfNewLeaders, func(name string) bool { return strings.HasSuffix(filepath.ToSlash(file), name) }) {
+	if !slices.ContainsFunc(outdatedRuns, func(name string) bool { return strings.HasSuffix(filepath.ToSlash(file), name) }) {
 		return false
 	}
 	out, _ := seedbed(t, ".", 1, "replay", file, "--format", "json")
@@ -53,22 +57,17 @@ func failsNearby(t *testing.T, file string) bool {
 	return true
 }
 
-// replayUnshrunk checks that a file whose seed answers the choices still gives the very same run.
+// replayUnshrunk checks that a file whose seed answers the choices still has the very same violation, at the same time. That
+// needs the keys of all choices to be the same. The trace hash may be another one, since the protocols change.
 func replayUnshrunk(t *testing.T, file string) {
 	openRepro(t, file)
 	if failsNearby(t, file) {
 		return
 	}
-	want := unmarshal[struct {
-		TraceHash sim.Hash
-		Violation violation
-	}](t, string(read(t, file)))
+	want := unmarshal[struct{ Violation violation }](t, string(read(t, file)))
 	out, _ := seedbed(t, ".", 1, "replay", "--exact", file, "--format", "json")
-	got := unmarshal[struct {
-		TraceHash  sim.Hash
-		Violations []violation
-	}](t, out)
-	if got.TraceHash != want.TraceHash || got.Violations[0] != want.Violation {
+	got := unmarshal[struct{ Violations []violation }](t, out)
+	if got.Violations[0] != want.Violation {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -77,7 +77,7 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 		return sound.confirm(ctx, how, replay)
 	}
 	if !replay.held() {
-		return replay, nil
+		return r.preferSavedSymptom(ctx, how, replay)
 	}
 
 	if sound != r && !how.hasFailed {
@@ -96,6 +96,21 @@ func Renew(ctx context.Context, repro *store.Repro, how Options) (*Replay, error
 	}
 	replay.void = void
 	return replay, nil
+}
+
+// preferSavedSymptom returns a replay that has not held. But an injected bug has several symptoms, and its file is about one. If
+// the replay shows another, this returns a run near it that has the saved one.
+func (r savedRun) preferSavedSymptom(ctx context.Context, how Options, replay *Replay) (*Replay, error) {
+	if r.Mistake == "" || !replay.fails() || replay.SameViolation {
+		return replay, nil
+	}
+	s := r.newSearch(how, replay)
+	err := s.run(ctx, []savedRun{r})
+	if err != nil || s.found == nil {
+		return replay, err
+	}
+	s.renewal = "its own run has another violation, and a run near it has the saved one"
+	return s.repeatFound(ctx)
 }
 
 // renew looks for a failure near a saved run whose replay has held.
