@@ -1,15 +1,68 @@
 package redact
 
-import "testing"
+import (
+	"encoding/base64"
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+)
 
-func TestSecretsOfTheEnvironmentAreHiddenAnywhere(t *testing.T) {
-	defer func(values []string) { environmentSecrets = values }(environmentSecrets)
-	environmentSecrets = secretsIn([]string{
-		"CI_JOB_TOKEN=made-up-value-1", "AWS_SECRET_ACCESS_KEY=made-up-value-2", "PGPASSWORD=postgres", "PWD=/some/directory",
-	})
-	const text = "with made-up-value-1 and made-up-value-2, postgres fails in /some/directory"
-	const want = "with *** and ***, postgres fails in /some/directory"
-	if Text(text) != want || Payload(text) != want {
-		t.Errorf("got %q and %q, want %q", Text(text), Payload(text), want)
+func useShell(t *testing.T, settings ...string) {
+	before := shell
+	t.Cleanup(func() { shell = before })
+	shell = func() environment { return newEnvironment(settings) }
+}
+
+// madeUp returns a text that this binary does not have, by removing the bars.
+func madeUp(text string) string { return strings.ReplaceAll(text, "|", "") }
+
+func TestValuesOfTheShellAreHiddenAnywhere(t *testing.T) {
+	const key = "mk_made_up_7Hx9QpLmZ0aB4cD2"
+	word, phrase, password, number := madeUp("sword|fish"), madeUp(`open "se|same" & co`), madeUp("tig|er12"), madeUp("8462|9173")
+	useShell(t, "CI_JOB_TOKEN=made-up-value-1", "SHOP_KEY="+key, "A="+word+"\n", "B="+phrase, "ACCOUNT="+number,
+		"DATABASE=postgres://shop:"+password+"@db/shop", "KEYS=first-Ab1Cd2Ef3,second-Gh4Ij5Kl6")
+	for text, want := range map[string]string{
+		"with made-up-value-1":         "with ***",
+		"{eu " + key + "}":             "{eu ***}",
+		key + key:                      "******",
+		"..." + key[12:]:               "...***",
+		key[11:24] + "...":             "***...",
+		strings.ToLower(key) + ".json": "***.json",
+		"a " + word + " swims":         "a *** swims",
+		fmt.Sprintf("%q", phrase):      `"***"`,
+		fmt.Sprintf("%x", word):        "***",
+		fmt.Sprint([]byte(word)):       "[***]",
+		"/" + url.QueryEscape(phrase):  "/***",
+		"{shop " + password + " db}":   "{shop *** db}",
+		"tries second-Gh4Ij5Kl6":       "tries ***",
+		number + " and 1" + number:     "*** and 1" + number,
+
+		base64.StdEncoding.EncodeToString([]byte(key)): "***",
+	} {
+		if Text(text) != want || Payload(text) != want {
+			t.Errorf("%s: got %q and %q, want %q", text, Text(text), Payload(text), want)
+		}
+		if !Matches(Text(text), text) {
+			t.Errorf("%q does not match its original %q", Text(text), text)
+		}
+	}
+}
+
+func TestHarmlessValuesOfTheShellChangeNothing(t *testing.T) {
+	for _, value := range []string{
+		"", "1", "true", "root", "postgres", "violated", "seedbed.example", "internal/base/redact", t.Name(), t.TempDir(),
+		madeUp("100|000"), madeUp("1.5|00s"), madeUp("1h3|0m0s"), madeUp("10.0.|0.1:8080"), madeUp("ser|ver3"),
+	} {
+		useShell(t, "SETTING="+value)
+		if text := "it has " + value + " here"; Text(text) != text {
+			t.Errorf("got %q, want %q", Text(text), text)
+		}
+	}
+
+	text := madeUp("postgres fails in /some/dire|ctory with clie|nts=12")
+	useShell(t, "PGPASSWORD=postgres", madeUp("PWD=/some/dire|ctory"), madeUp("SEEDBED_SET=clie|nts=12"))
+	if Text(text) != text {
+		t.Errorf("got %q, want %q", Text(text), text)
 	}
 }

@@ -1,8 +1,9 @@
 // Package redact hides the secrets that it can recognize in what Seedbed prints and saves. Reports end up in the logs of CI,
 // and repro files in repositories. Tests seldom have real credentials, but may get them from the environment.
 //
-// A secret is recognized by its name or by its form, so some are missed. The tokens and keys of a protocol must stay
-// readable, and so a Go field named Token or SigningKey is printed. docs/reference/reports.md lists what is not hidden.
+// The values of the environment are hidden whatever their names are. Another secret is recognized by its name or by its form,
+// so some are missed. The tokens and keys of a protocol must stay readable, and so a Go field named Token or SigningKey is
+// printed. docs/reference/reports.md lists what is not hidden.
 //
 // It is applied where a text leaves the program, so checks, hashes and patterns of ignored failures see the original. Code
 // that cuts the beginning or the middle out of a text applies it first, since a value is recognized by the name before it.
@@ -18,15 +19,15 @@ import (
 // Mask takes the place of a secret.
 const Mask = "***"
 
-// Text hides the secrets in any text, such as an error, a log or a whole report: values with the name of a secret,
-// credentials of HTTP, passwords in URLs and DSNs, JSON web tokens and private keys. They may be quoted, and the end of the
-// text may be cut off.
-func Text(text string) string { return scanner{text: withoutEnvironment(text)}.redact() }
+// Text hides the secrets in any text, such as an error, a log or a whole report: values of the environment, values with
+// the name of a secret, credentials of HTTP, passwords in URLs and DSNs, JSON web tokens and private keys. They may be quoted,
+// and the end of the text may be cut off.
+func Text(text string) string { return scanner{text: shell().hide(text)}.redact() }
 
 // Payload is [Text] for a part of a request or an answer. It suspects more, since that has neither sentences nor the
 // messages of nodes.
 func Payload(text string) string {
-	return scanner{text: withoutEnvironment(text), payload: true}.redact()
+	return scanner{text: shell().hide(text), payload: true}.redact()
 }
 
 // JSON applies [Text] to each string of valid JSON, except within the fields that are named. All else keeps its bytes.
