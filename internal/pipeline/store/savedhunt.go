@@ -191,6 +191,7 @@ func (s *SavedHunt) write(line resultLine) {
 	}
 	text, err := json.Marshal(line)
 	if err == nil {
+		text = redact.JSON(text, "failure") // the names of situations and checks may have secrets, but a failure must replay
 		_, err = s.results.Write(append(text, '\n'))
 	}
 	s.err = err
