@@ -46,6 +46,8 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 		for _, line := range []string{
 			"f = openat AT f O_RDWR|O_CREAT 0644", "s = openat AT f O_RDWR|O_DSYNC 0", "d = openat AT . O_RDONLY 0",
 			`write f "contents"`, "m = mmap 4096 PROT_READ|PROT_WRITE MAP_SHARED f 0",
+			// These two can't write to the file, so Linux does not sync it through them.
+			"r = openat AT f O_RDONLY 0", "v = mmap 4096 PROT_READ MAP_SHARED r 0", "p = mmap 4096 PROT_READ MAP_PRIVATE f 0",
 		} {
 			s.run(line)
 		}
@@ -55,6 +57,7 @@ func TestDiskFaultsReachPrograms(t *testing.T) {
 			"openat AT new O_RDWR|O_CREAT 0644", "mkdirat AT dir 0755", `write f "0123456789"`, "fallocate f 0 0 10000",
 			"ftruncate f 1000000",
 			"fsync f", "fdatasync f", "fsync d", `pwrite s "x" 0`, "msync m 0 4096 MS_SYNC", "pread f 1 0",
+			"msync v 0 4096 MS_SYNC", "msync p 0 4096 MS_SYNC",
 			"openat AT f O_RDONLY 0", "renameat AT f AT g", "unlinkat AT g 0",
 		} {
 			if answer := s.run(line); answer[0] < '0' || answer[0] > '9' {

@@ -29,6 +29,7 @@ type mapping struct {
 	opened   *descriptor // that it was made with, which stays open
 	offset   int64       // in the file
 	path     string      // of a file of the installation, which needs none of the two fields above
+	shared   bool        // stores reach the file
 	remote   bool        // in another process, which unmaps it when the program ends
 }
 
@@ -125,7 +126,7 @@ var _ = register(table{
 	"mremap":     full((*Kernel).mremap),
 	"msync":      full((*Kernel).msync),
 	"mincore":    partly((*Kernel).mincore, "Each page that is mapped counts as being in memory."),
-	"madvise":    full(passOn),
+	"madvise":    full((*Kernel).madvise),
 	"mprotect":   full((*Kernel).mprotect),
 	"mlock":      partly(constant(0), neverSwaps),
 	"mlockall":   partly(constant(0), neverSwaps),
@@ -140,7 +141,7 @@ func passOn(_ *Kernel, c *Call) (uintptr, syscall.Errno) {
 
 func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 	length, protection, flags, offset := c.Args[1], c.Int(2), c.Int(3), int64(c.Args[5])
-	m := mapping{offset: offset, remote: c.Remote != nil}
+	m := mapping{offset: offset, shared: flags&syscall.MAP_SHARED != 0, remote: c.Remote != nil}
 	descriptor := c.Args[4]
 	if flags&syscall.MAP_ANON == 0 {
 		d := k.descriptor(c.Int(4))
@@ -163,7 +164,7 @@ func (k *Kernel) mmap(c *Call) (uintptr, syscall.Errno) {
 		}
 		descriptor = m.file.descriptor
 	}
-	if m.file != nil && flags&syscall.MAP_SHARED != 0 && protection&syscall.PROT_WRITE != 0 {
+	if m.file != nil && m.shared && protection&syscall.PROT_WRITE != 0 {
 		m.file.writable = true
 	}
 	flags &^= syscall.MAP_POPULATE // a program may map far more than the file has
@@ -211,9 +212,47 @@ func mapAligned(a [6]uintptr) (uintptr, syscall.Errno) {
 }
 
 func (k *Kernel) mprotect(c *Call) (uintptr, syscall.Errno) {
+	from, to := c.Args[0], c.Args[0]+pages(c.Args[1])
+	if c.Int(2)&syscall.PROT_WRITE == 0 || from%pageSize != 0 {
+		return passOn(k, c)
+	}
+
+	// The real kernel knows only the memfd, which is always open for writing.
+	refusedAt := to
 	for _, m := range k.mappings {
-		if m.file != nil && c.Int(2)&syscall.PROT_WRITE != 0 && !m.part(c.Args[0], c.Args[0]+c.Args[1]).empty() {
+		part := m.part(from, to)
+		switch {
+		case part.empty() || m.file == nil || !m.shared:
+		case m.opened.writable():
 			m.file.writable = true
+		default:
+			refusedAt = min(refusedAt, part.from)
+		}
+	}
+	if refusedAt == to {
+		return passOn(k, c)
+	}
+
+	// Linux changes the mappings one after another, so those before the refused one stay changed.
+	if _, errno := c.real(c.Number, [6]uintptr{from, refusedAt - from, c.Args[2]}, false); errno != 0 {
+		return 0, errno
+	}
+	return 0, syscall.EACCES
+}
+
+// madvise refuses to punch a hole through a mapping that may not write to its file, which the real kernel can't know.
+func (k *Kernel) madvise(c *Call) (uintptr, syscall.Errno) {
+	from, to := c.Args[0], c.Args[0]+pages(c.Args[1])
+	if c.Int(2) != syscall.MADV_REMOVE || from%pageSize != 0 {
+		return passOn(k, c)
+	}
+	for _, m := range k.mappings {
+		switch {
+		case m.part(from, to).empty() || m.file == nil || !m.shared:
+		case m.opened.writable():
+			m.file.writable = true
+		default:
+			return 0, syscall.EACCES
 		}
 	}
 	return passOn(k, c)
@@ -347,7 +386,7 @@ func (k *Kernel) msync(c *Call) (uintptr, syscall.Errno) {
 	k.host.Point("sync")
 	var err error
 	for _, m := range parts {
-		if m.file != nil && err == nil {
+		if m.file != nil && m.shared && m.opened.writable() && err == nil { // Linux syncs through no other mapping
 			err = m.opened.object.(*file).sync(m.offset, m.offset+int64(m.to-m.from), false)
 		}
 	}
