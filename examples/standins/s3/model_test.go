@@ -44,14 +44,15 @@ func TestDifferences(t *testing.T) {
 				{Status: types.ExpirationStatusEnabled, Expiration: &types.LifecycleExpiration{Days: new(int32(1))}},
 			}},
 		}
-		wrong := etag("another value")
+		upload, err := c.CreateMultipartUpload(ctx, &awss3.CreateMultipartUploadInput{Bucket: bucket, Key: key})
+		if err != nil {
+			return err
+		}
 		return errors.Join(
 			expect("PUT", "")(c.PutObject(ctx, object("key", "v"))),
-			expect("GET with If-Match", "")(
-				get(ctx, c, &awss3.GetObjectInput{Bucket: bucket, Key: key, IfMatch: wrong})),
-			expect("DELETE with If-Match", "")(
-				c.DeleteObject(ctx, &awss3.DeleteObjectInput{Bucket: bucket, Key: key, IfMatch: wrong})),
-			expect("GET after it", "NoSuchKey")(get(ctx, c, &awss3.GetObjectInput{Bucket: bucket, Key: key})),
+			expect("copy of a part", "MissingContentLength")(c.UploadPartCopy(ctx, &awss3.UploadPartCopyInput{
+				Bucket: bucket, Key: key, UploadId: upload.UploadId, PartNumber: new(int32(1)), CopySource: new("bucket/key"),
+			})),
 			expect("lifecycle rules", "BucketAlreadyExists")(c.PutBucketLifecycleConfiguration(ctx, lifecycle)),
 		)
 	})
