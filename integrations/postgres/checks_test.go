@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -161,10 +162,13 @@ func TestAbandonedTransactionIsExplained(t *testing.T) {
 }
 
 func TestDoctorNamesTheStatement(t *testing.T) {
-	const sql = "select n, case n when 9 then pg_read_file('/proc/sys/kernel/random/uuid') end from generate_series(1, 9) n"
+	const sql = "select n, case n when 9 then (select count(*) from pg_ls_logdir()) end from generate_series(1, 9) n"
+	logs := openDirectory(t)
+	options := postgres.Options{Settings: map[string]string{"log_directory": logs}}
 	examine := func(sql string) *doctor.Finding {
 		scenario := newScenario("doctor", func(w *sim.World) scenarios.Setup {
-			postgres.Add(w, scriptURL, shop)
+			postgres.Add(w, scriptURL, options)
+			must(os.CreateTemp(logs, "log")).Close() // so each run finds one more
 			w.Go("client", func(p *sim.Process) { p.Run(func() { must(connect().Exec(ctx, sql)) }) })
 			return scenarios.Setup{Faults: "calm"}
 		})

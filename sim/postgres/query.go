@@ -55,6 +55,9 @@ func (d *Database) query(sql string, args []any) (columns []string, rows [][][]b
 	}
 	d.server.SetClock(d.world.Clock(int(d.id)))
 	columns, rows, err = d.server.Query(sql, texts...)
+	if refusal := d.server.TakeRefusal(); refusal != nil {
+		d.refuse(fmt.Sprintf("%v.\nThe query of the check was: %s", refusal, pgwire.OneLine(sql)))
+	}
 	d.checkServer("")
 	if d.node != nil && d.signaled() { // the query has waited for a lock, and so may have been in the way of another
 		d.node.soon()

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"fmt"
 	"net/netip"
 	"syscall"
 	"time"
@@ -203,6 +204,9 @@ func (n *node) run(s *session) {
 	if n.server.Err() != nil {
 		n.checkServer("\nThe last request of " + n.nameOf(s) + " was: " + pgwire.OneLine(s.sql))
 		return
+	}
+	if err := n.server.TakeRefusal(); err != nil { // a real server would have done it, so what follows proves nothing
+		n.refuse(fmt.Sprintf("%v.\nThe last request of %s was: %s", err, n.nameOf(s), pgwire.OneLine(s.sql)))
 	}
 	writes := b.TakeWrites()
 	n.deliver(s, writes.Wrote, writes.Committed)

@@ -21,6 +21,8 @@ type page struct {
 	needsOwn       int32 // the run has done something by which it could tell that it shares a server
 	crashed        int32 // the transactions that end now would have been cut off
 
+	refused [96]byte // the first thing that would have acted on the real computer: see [Server.TakeRefusal]
+
 	noted  int64 // how many of the causes are in use
 	causes [32]notedCause
 }

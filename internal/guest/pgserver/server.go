@@ -192,6 +192,9 @@ func (s *Server) migrate() error {
 			return fmt.Errorf("Options.Migrate: %w", err)
 		}
 	}
+	if err := s.TakeRefusal(); err != nil {
+		return fmt.Errorf("a migration has caught an error: %w", err)
+	}
 	s.Migrate, s.Simulate = nil, nil // the server outlives its test
 	return nil
 }
@@ -264,6 +267,17 @@ const monotonicOrigin = 1_000_000
 
 // Definitions returns how many statements of sessions have changed the schema, or tried to.
 func (s *Server) Definitions() uint64 { return s.page.definitions }
+
+// TakeRefusal returns an error if the server has refused SQL that would act on the real computer, since the last call.
+func (s *Server) TakeRefusal() error {
+	if s.page.refused[0] == 0 {
+		return nil
+	}
+	what := string(text(s.page.refused[:]))
+	s.page.refused[0] = 0
+	return fmt.Errorf("the simulation refuses %s, which would act on the real computer. Leave it out of the test, or do that "+
+		"work in a program", what)
+}
 
 // Err returns why the server is of no use any more. All its backends then count as ended.
 func (s *Server) Err() error { return s.err }

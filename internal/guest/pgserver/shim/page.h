@@ -28,6 +28,7 @@ static struct page {
 	int64_t wall, monotonic, computed, started;
 	uint64_t flushed, definitions;
 	int32_t offered, used, ignored_timeout, version, needs_own, crashed;
+	char refused[96];
 	int64_t noted;
 	struct cause causes[MOST_CAUSES];
 	struct slot slots[];

@@ -58,6 +58,19 @@ OF_POSTGRES int CreateCommandTag(void *statement);
 OF_POSTGRES const char *GetCommandTagName(int tag);
 enum { LOGSTMT_DDL = 1, LOGSTMT_MOD };
 OF_POSTGRES int GetCommandLogLevel(void *statement);
+enum { FIRST_POINTER_OF_PLAN = 5 }; // from this word on, a PlannedStmt has only pointers up to its parsed command
+struct copy_command { int tag; void *table, *query, *columns; bool is_from, is_program; char *file; };          // and more
+struct language_command { int tag; bool replace; void *name, *handler, *inliner, *validator; bool trusted; };
+struct tablespace_command { int tag; void *name, *owner; char *directory; };                                    // and more
+
+// The catalog.
+enum { PG_PROC = 1255, FDW_HANDLER = 3115, FIRST_USER_OID = 16384 };
+OF_POSTGRES int get_object_catcache_oid(Oid catalog);
+OF_POSTGRES void *SearchSysCache1(int cache, Datum key);
+OF_POSTGRES Datum SysCacheGetAttr(int cache, void *row, int16_t column, bool *is_null);
+OF_POSTGRES void ReleaseSysCache(void *row);
+OF_POSTGRES int16_t get_attnum(Oid table, const char *column);
+OF_POSTGRES char *text_to_cstring(const void *text);
 
 // Functions.
 enum { OAT_FUNCTION_EXECUTE = 4 };
@@ -65,7 +78,10 @@ typedef void object_access(int access, Oid catalog, Oid object, int part, void *
 OF_POSTGRES object_access *object_access_hook;
 OF_POSTGRES char *get_func_name(Oid);
 OF_POSTGRES char func_volatile(Oid);
+OF_POSTGRES Oid get_func_rettype(Oid);
+OF_POSTGRES bool (*needs_fmgr_hook)(Oid);
 typedef Datum sql_function(void *call);
+struct function_info { sql_function *address; Oid oid; }; // and more
 struct function_call {
 	void *function, *context, *result;
 	Oid collation;

@@ -43,6 +43,7 @@
 #include "commands.c"
 #include "standby.c"
 #include "hooks.c"
+#include "outside.c"
 #include "waits.c"
 
 __attribute__((constructor)) static void attach(void) {
@@ -56,7 +57,9 @@ __attribute__((constructor)) static void attach(void) {
 	}
 	close(fd);
 	postmaster = syscall(SYS_getpid);
-	if (&fmgr_nbuiltins) wrap_functions(); // the programs that the server starts get this library too
+	if (!&fmgr_nbuiltins) return; // the programs that the server starts get this library too
+	wrap_functions();
+	keep_inside();
 }
 
 // PostgreSQL has released all locks when it calls exit.

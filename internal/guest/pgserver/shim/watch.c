@@ -13,21 +13,20 @@ static const char *const harmless_functions[] = {"pg_sleep", "pg_advisory_", "pg
 
 // These show it too. The function uuidv7 remembers the last time that it has used.
 static const char *const revealing_functions[] = {"txid_", "pg_current_", "pg_stat_", "pg_backend_pid", "pg_get_replication_",
-	"pg_replication_", "uuidv7", "dblink", NULL};
+	"pg_replication_", "uuidv7", NULL};
 
 // These change what no table has, or change the catalog in place.
 static const char *const lasting_commands[] = {"ALTER SYSTEM", "PREPARE TRANSACTION", "VACUUM", "ANALYZE", "CREATE DATABASE",
 	"DROP DATABASE", "CREATE TABLESPACE", "DROP TABLESPACE", NULL};
 
 // These write large objects, which are in the catalog.
-static const char *const object_functions[] = {"lo_creat", "lo_from_bytea", "lo_import", "lo_put", "lo_truncate", "lo_unlink",
+static const char *const object_functions[] = {"lo_creat", "lo_from_bytea", "lo_put", "lo_truncate", "lo_unlink",
 	"lowrite", NULL};
 
 // These answer with something of the real computer.
-static const char *const unsimulated_functions[] = {"inet_client_", "inet_server_", "pg_control_", "pg_read_", "pg_ls_",
-	"pg_stat_file", "pg_stat_get_io", "pg_stat_get_wal", "pg_stat_get_bgwriter", "pg_stat_get_checkpoint", "pg_stat_get_buf",
-	"pg_stat_get_slru", "pg_current_wal_", "pg_last_wal_", "pg_last_xact_replay_", "uuid_generate_v1",
-	"lo_import", "lo_export", NULL};
+static const char *const unsimulated_functions[] = {"inet_client_", "inet_server_", "pg_control_", "pg_ls_",
+	"pg_stat_get_io", "pg_stat_get_wal", "pg_stat_get_bgwriter", "pg_stat_get_checkpoint", "pg_stat_get_buf",
+	"pg_stat_get_slru", "pg_current_wal_", "pg_last_wal_", "pg_last_xact_replay_", "uuid_generate_v1", NULL};
 
 static bool begins(const char *name, const char *beginning) { return !strncmp(name, beginning, strlen(beginning)); }
 
@@ -99,18 +98,6 @@ static void watch_command(const char *tag) {
 // In the other modes, a plan depends on how often the backend has run the statement of a function.
 static void watch_statement(void) {
 	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server(CACHES_PLANS, "another plan_cache_mode");
-}
-
-int own_connect(int fd, const struct sockaddr *address, socklen_t size) REPLACES(connect);
-int own_connect(int fd, const struct sockaddr *address, socklen_t size) {
-	uses_unsimulated("a connection to another server");
-	needs_own_server(LASTS, "a connection to another server"); // which may be this one
-	return syscall(SYS_connect, fd, address, size);
-}
-
-FILE *popen(const char *command, const char *mode) {
-	uses_unsimulated("COPY with a program");
-	return REAL(popen)(command, mode);
 }
 
 // Returns the number of settings such as app.tenant. Once a session has set one, it exists for the rest of the process.
