@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -72,12 +73,36 @@ func TestExcusedAssertionHidesNoLaterFailure(t *testing.T) {
 	}
 }
 
-// The SDK does not work in the process of a test, which must say so.
-func TestAssertionsOnMachinesAreNotTested(t *testing.T) {
-	dir := moduleWithSDK(t, "v0.9.0")
-	output, err := exec.Command("go", "-C", dir, "tool", "simtest", "-count=1", "-v", ".").CombinedOutput()
-	if want := "not tested: assertions of the Antithesis SDK"; err != nil || !strings.Contains(string(output), want) {
-		t.Errorf("got %v, want %q in\n%s", err, want, output)
+// The names of the tests in testdata/asserts end in their results.
+func TestAssertionsCountInTheProcessOfATest(t *testing.T) {
+	const message = `"the record is saved"`
+	for _, version := range []string{"v0.7.2", "v0.9.0", "v0.9.0-default-no-op"} {
+		command := exec.Command("go", "-C", moduleWithSDK(t, version), "tool", "simtest", "-count=1", "-v", ".")
+		command.Env = append(command.Environ(), "CGO_ENABLED=0") // which saves the second build
+		output, _ := command.CombinedOutput()
+		withoutSubtests := regexp.MustCompile(`=== RUN +\w+/`).ReplaceAllString(string(output), "")
+		tests := strings.Split(withoutSubtests, "=== RUN   ")[1:]
+		if len(tests) != 14 {
+			t.Fatalf("%s: want 14 tests in:\n%s", version, output)
+		}
+		for _, log := range tests {
+			name, _, _ := strings.Cut(log, "\n")
+			want := []string{"--- PASS: " + name}
+			switch {
+			case strings.HasSuffix(version, "no-op"):
+			case strings.HasSuffix(name, "Fails"):
+				want = []string{message + " does not hold at"}
+			case name == "TestSometimesIsUnknown":
+				want = []string{"unknown", "it is never met"}
+			case strings.HasSuffix(name, "IsUnknown"):
+				want = []string{"unknown", message + " at main.go:11 of the Antithesis SDK has failed outside of any machine"}
+			}
+			for _, text := range want {
+				if !strings.Contains(log, text) {
+					t.Errorf("%s: %q is not in the output of %s", version, text, log)
+				}
+			}
+		}
 	}
 }
 

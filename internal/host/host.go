@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/internal/callstack"
 	"seedbed.example/internal/engine"
+	"seedbed.example/internal/guest/assertion"
 	"seedbed.example/internal/guest/child"
 	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/guest/requests"
@@ -47,6 +48,7 @@ type Host struct {
 	starts       starts
 	fullGrace    bool // see [Host.KeepGracePeriods]
 	preparation  preparation
+	sdk          sdk
 
 	locations callstack.Locations // of system calls
 	requests  *requests.Recorder  // nil unless the run is recorded and has machines
@@ -59,6 +61,10 @@ func Start(w *engine.World) *Host {
 	w.Attach(h)
 	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.DiskCrashed | engine.Faulted | engine.Violating |
 		engine.Finishing | engine.Closed)
+	if assertion.Active() {
+		h.listenToSDK()
+		h.subscribe(engine.Closing)
+	}
 	if w.Trace() != nil {
 		w.Observe(engine.Sent, engine.ObserverFunc(h.notePacket))
 	}
@@ -106,6 +112,9 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 		*v = w.doubt(*v)
 	case engine.Finishing:
 		w.endDatabases()
+		w.checkSDK()
+	case engine.Closing: // the checks come after Finishing, and a test need not call End
+		w.checkSDK()
 	case engine.Closed:
 		w.close()
 	}

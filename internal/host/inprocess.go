@@ -31,7 +31,7 @@ func newProgram(a *actor) program {
 	p := &inProcess{linuxProgram: bootKernel(a, a.command())}
 	p.goroutines = machine.Start(p.draw(), p)
 	p.running = machineRunner{p.goroutines}
-	a.host.noteUnseenAssertions()
+	p.checkInitialReads()
 	return p
 }
 
@@ -59,6 +59,7 @@ func (p *inProcess) forgetHost() {
 	os.Args = append([]string{p.Name}, c.Args...)
 	flag.CommandLine.Init(p.Name, flag.CommandLine.ErrorHandling())
 	p.goroutines.SetEnvironment(c.environment(p.Name))
+	p.connectSDK()
 }
 
 // call implements program. For a machine it is the whole program, which ends when f returns.

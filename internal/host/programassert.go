@@ -5,13 +5,12 @@ package host
 import (
 	"bytes"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
-	"sync"
 
 	"seedbed.example/internal/engine"
 	"seedbed.example/internal/guest/assertion"
-	"seedbed.example/internal/guest/machine"
 	"seedbed.example/internal/watch/evidence"
 )
 
@@ -30,15 +29,16 @@ func (p *linuxProgram) listenForAssertions(c *Command) {
 	}
 }
 
-// noteUnseenAssertions is called when a program starts in this process. If that has the SDK, it has opened its file
-// when the test was initialized, before there was any machine.
-func (w *Host) noteUnseenAssertions() {
-	if testHasSDK() {
-		w.Examined.Omit("assertions of the Antithesis SDK on machines. Only those of a World.Program are checked")
+// connectSDK is called in the first goroutine of a machine. It does for the machine's copy of the SDK what the initialization
+// of the SDK does in a program.
+func (p *inProcess) connectSDK() {
+	if p.host.sdk.listener == nil {
+		return
 	}
+	assertion.Rearm()
+	file, _ := os.OpenFile(os.Getenv(assertion.Variable), os.O_WRONLY, 0) // nil if the command turns assertions off
+	assertion.Redirect(file)
 }
-
-var testHasSDK = sync.OnceValue(func() bool { return machine.HasVariable(assertion.Tracker) })
 
 func (p *linuxProgram) readAssertion(line []byte) {
 	w := p.host
@@ -91,7 +91,10 @@ func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 func (p *linuxProgram) rearmAssertions(excused *assertion.Assertion) {
 	binary, ok := p.program.(*inChild)
 	if !ok {
-		return // the SDK does not work on machines, so other code has written the line
+		if p.host.sdk.listener != nil { // otherwise other code has written the line
+			assertion.Rearm()
+		}
+		return
 	}
 	//seedbed:allow it only changes the memory of the child
 	if err := binary.life.RearmAssertions(); err != nil {

@@ -5,7 +5,6 @@ package child
 import (
 	"debug/elf"
 	"fmt"
-	"regexp"
 	"runtime/debug"
 	"slices"
 
@@ -19,9 +18,6 @@ type tracker struct {
 	unknown       string  // the version of the SDK, if the type of its tracker is not known
 }
 
-// knownTrackers matches the versions of the SDK whose tracker is a map from strings to pointers, or a sync.Map.
-var knownTrackers = regexp.MustCompile(`^v0\.[3-9]\.`)
-
 // findTracker returns the tracker of a binary.
 func findTracker(f *elf.File, info *debug.BuildInfo) (tracker, error) {
 	at := slices.IndexFunc(info.Deps, func(m *debug.Module) bool { return m.Path == assertion.Module })
@@ -29,7 +25,7 @@ func findTracker(f *elf.File, info *debug.BuildInfo) (tracker, error) {
 		return tracker{}, nil
 	}
 	version := info.Deps[at].Version
-	if !knownTrackers.MatchString(version) {
+	if !assertion.IsKnown(version) {
 		return tracker{unknown: version}, nil
 	}
 	symbols, err := f.Symbols()

@@ -67,11 +67,6 @@ func takeInventory() *inventory {
 // standardFiles are the variables with the descriptors 0 to 2.
 var standardFiles = []string{"os.Stdin", "os.Stdout", "os.Stderr"}
 
-// HasVariable reports whether the binary has a package variable with this import path and name, after [Start].
-func HasVariable(name string) bool {
-	return slices.ContainsFunc(variables.symbols, func(s elf.Symbol) bool { return s.Name == name })
-}
-
 // variableAt returns the name of the variable at an address, or "".
 func (v *inventory) variableAt(address uintptr) string {
 	i := sort.Search(len(v.symbols), func(i int) bool { return v.symbols[i].Value+v.symbols[i].Size > uint64(address) })

@@ -95,6 +95,7 @@ var toolchain struct {
 	encrypted func(tag, plaintext []byte)
 
 	blocked func(machine unsafe.Pointer) []Blocked
+	reads   []rawRead
 }
 
 // memoryFunctions are those of the runtime with which the variables of programs are exchanged.

@@ -697,6 +697,13 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "runtime/chan.go", anchor: "		panic(plainError(\"close of nil channel\"))\n	}\n",
 		after: "	if c.bubble.sbKilled() {\n		c.bubble = nil // nobody waits at it\n	}\n"},
 
+	// What packages read while they are initialized comes from the real computer, whatever a machine is given later.
+	{file: "syscall/env_unix.go", anchor: "func Getenv(key string) (value string, found bool) {\n",
+		after: "	if runtime_seedbedInitializes() {\n		defer seedbedNoteVariable(key, &value)\n	}\n"},
+	{file: "syscall/env_unix.go", anchor: "func Environ() []string {\n",
+		after: "	if runtime_seedbedInitializes() {\n		runtime_seedbedNoteRead('e', \"\", envs)\n	}\n"},
+	{file: "internal/testlog/log.go", anchor: "func Open(name string) {\n", after: "	runtime_seedbedOpens(name)\n"},
+
 	// While packages are initialized, the time is that at which bubbles begin. What they keep of it
 	// is the same in every process. Tests that run as with go test have the real time.
 	{file: "runtime/time.go", anchor: "	return time_now()\n}\n", before: "	if sbClockStands() {\n		return 946684800, 0, 2\n	}\n"},
