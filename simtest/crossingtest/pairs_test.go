@@ -69,7 +69,7 @@ var pairsOfNodes = []pair{
 	{"changed message", changedMessage, 20, checkers.Violated, "was changed after", hasNodes | ownClients | pads | noFaults | overTCP},
 	{"second sync", secondSync, 20, checkers.Violated, "fsyncs/op is", hasNodes | ownClients | noFaults | overTCP},
 	{"forgotten check", forgottenCheck, 20, checkers.Unknown, "nothing has called it", hasNodes | ownClients | noFaults | overTCP},
-	{"no quorum", noQuorum, 100, checkers.Violated, "liveness", hasNodes | overTCP},
+	{"no quorum", noQuorum, 200, checkers.Violated, "liveness", hasNodes | overTCP},
 	{"failed sync", failedSync, 40, checkers.Violated, "what was served stays", hasNodes | halts | overTCP},
 	{"late request", lateRequest, 200, checkers.Violated, "no request ends a later transaction", hasNodes | ownClients | overTCP},
 	published("threepc-timeout", 200),

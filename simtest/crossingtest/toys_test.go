@@ -145,7 +145,8 @@ func secondSync(w *sim.World, v variant) scenarios.Setup {
 	return setup
 }
 
-// noQuorum has a client that needs answers of a majority. The broken one needs those of all servers.
+// noQuorum has a client that needs answers of a majority. When an operator reloads its settings, the broken one
+// comes to need those of all servers.
 func noQuorum(w *sim.World, v variant) scenarios.Setup {
 	for _, name := range []string{"a", "b", "c"} {
 		w.AddNode(name, func() sim.Node {
@@ -153,8 +154,10 @@ func noQuorum(w *sim.World, v variant) scenarios.Setup {
 		})
 	}
 	quorum := 2
-	if v.broken {
-		quorum = 3
+	reload := func(*sim.Process) {
+		if v.broken {
+			quorum = 3
+		}
 	}
 	hasQuorum := func(c *scenarios.Client) bool {
 		isSilent := func(id sim.NodeID) bool {
@@ -163,7 +166,8 @@ func noQuorum(w *sim.World, v variant) scenarios.Setup {
 		}
 		return len(slices.DeleteFunc(slices.Clone(w.Servers()), isSilent)) >= quorum
 	}
-	return scenarios.Setup{Span: toySpan, Bound: 3 * time.Second, Workload: scenarios.Workload{
+	actions := map[string]func(*sim.Process){"reload": reload}
+	return scenarios.Setup{Span: toySpan, Bound: 3 * time.Second, Actions: actions, Workload: scenarios.Workload{
 		Clients: 1, Operations: toyRequests,
 		Client: func(c *scenarios.Client) {
 			c.Each(func(int) { hasQuorum(c) })
