@@ -36,6 +36,7 @@ func (p *inProcess) connectSDK() {
 		return
 	}
 	assertion.Rearm()
+	//seedbed:allow the file and the variable are those of the machine
 	file, _ := os.OpenFile(os.Getenv(assertion.Variable), os.O_WRONLY, 0) // nil if the command turns assertions off
 	assertion.Redirect(file)
 }
