@@ -16,14 +16,17 @@ import (
 type revision struct {
 	renamedMessage, renamedTimer, enveloped bool
 	handshake, deferred, moreTicks          bool
-	otherValues                             bool
+	otherValues, retries                    bool
 	checkAfter                              time.Duration
 	fixed                                   bool
 }
 
 type (
-	keyed   struct{ Digit int }
-	pressed struct{ Digit int }
+	keyed struct {
+		Digit int
+		Stale bool
+	}
+	pressed keyed
 	parcel  struct{ Body sim.Message }
 	greet   struct{}
 	greeted struct{}
@@ -43,6 +46,16 @@ func (n *teller) Start(env sim.Env) {
 		env.After(100*time.Millisecond, n.wake)
 	} else {
 		env.After(100*time.Millisecond, n.tick)
+	}
+	if n.retries {
+		env.After(50*time.Millisecond, n.retry)
+	}
+}
+
+// retry sends digits that the vault ignores.
+func (n *teller) retry() {
+	for digit := range vaultCode {
+		n.env.Send(b, keyed{Digit: digit, Stale: true})
 	}
 }
 
@@ -66,12 +79,12 @@ func (n *teller) Receive(sim.NodeID, sim.Message) { n.dial() }
 
 func (n *teller) dial() {
 	for digit := range vaultCode {
-		var m sim.Message = keyed{digit}
+		var m sim.Message = keyed{Digit: digit}
 		switch {
 		case n.renamedMessage:
-			m = pressed{digit}
+			m = pressed{Digit: digit}
 		case n.otherValues && digit == vaultCode[len(vaultCode)-2]:
-			m = keyed{digit + 10}
+			m = keyed{Digit: digit + 10}
 		}
 		if n.enveloped {
 			m = parcel{m}
@@ -96,7 +109,9 @@ func (v *vault) Receive(from sim.NodeID, m sim.Message) {
 	case greet:
 		v.env.Send(from, greeted{})
 	case keyed:
-		v.enter(m.Digit % 10)
+		if !m.Stale {
+			v.enter(m.Digit % 10)
+		}
 	case pressed:
 		v.enter(m.Digit)
 	}
@@ -156,6 +171,7 @@ func TestWrittenScriptOutlivesChangesOfTheCode(t *testing.T) {
 		"an envelope":       func(r *revision) { r.enveloped = true },
 		"a new phase":       func(r *revision) { r.handshake = true },
 		"a new timer":       func(r *revision) { r.deferred = true },
+		"a retry":           func(r *revision) { r.retries = true },
 		"more ticks":        func(r *revision) { r.moreTicks = true },
 		"another value":     func(r *revision) { r.otherValues = true },
 		"a shorter timeout": func(r *revision) { r.checkAfter = 4 * time.Millisecond },

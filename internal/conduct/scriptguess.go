@@ -166,10 +166,11 @@ func (f *fitter) bestMessage(m Selection, name string) *input {
 		return fits(in) || in.packet.Kind.Both().Is(name) || f.label(in) == f.renamed[name]
 	}
 	isNew := func(in *input) bool { return f.label(in) == newName }
+	isMerged := func(in *input) bool { return !slices.Contains(f.Script.Names, f.label(in)) } // it stands in for another name too
 	resembles := func(in *input) bool { return (hasName(in) || isNew(in)) && m.matchesContentOf(in.packet.Message) }
 
 	those := func(test func(*input) bool) []*input {
-		return slices.DeleteFunc(slices.Clone(onLink), func(in *input) bool { return !test(in) })
+		return f.withoutRetries(slices.DeleteFunc(slices.Clone(onLink), func(in *input) bool { return !test(in) }))
 	}
 	if !f.varies() {
 		for _, test := range []func(*input) bool{fits, resembles} {
@@ -179,13 +180,31 @@ func (f *fitter) bestMessage(m Selection, name string) *input {
 			}
 		}
 	}
-	for _, test := range []func(*input) bool{hasName, isNew} {
+	for _, test := range []func(*input) bool{hasName, isNew, isMerged} {
 		candidates := those(test)
 		if len(candidates) > 0 {
 			return f.anyOf(candidates, m.skip)
 		}
 	}
 	return nil
+}
+
+// withoutRetries leaves out the messages that a new timer has sent, unless there are no others. The script does not expect
+// them, so each would put its later selections out of place.
+func (f *fitter) withoutRetries(messages []*input) []*input {
+	isRetry := func(in *input) bool {
+		for _, step := range slices.Backward(f.log.taken) {
+			if step.ID == in.origin.by {
+				return step.Do == steplist.Timer && !f.known[step.Name]
+			}
+		}
+		return false
+	}
+	others := slices.DeleteFunc(slices.Clone(messages), isRetry)
+	if len(others) == 0 {
+		return messages
+	}
+	return others
 }
 
 // anyOf returns one of some messages whose contents say nothing, since the values of their fields may have changed.
