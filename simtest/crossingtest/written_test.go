@@ -22,7 +22,7 @@ var writtenWays = []verdictWay{
 func TestWhatAFailureLeavesJudgesAlike(t *testing.T) {
 	for i, p := range pairsOfNodes {
 		ways := writtenWays
-		if i%3 != 0 && !slow.Enabled { // each written test must be compiled
+		if i > 0 && !slow.Enabled { // each written test must be compiled
 			ways = ways[:1]
 		}
 		if p.want == checkers.Violated {

@@ -49,7 +49,7 @@ type Choice struct {
 	Text             string // what it does, and where
 }
 
-// A kind is that of a choice. The numbers are those of the overlay.
+// A kind is that of a choice. The numbers, from 0, are those of the overlay and of saved schedules.
 type kind uint32
 
 const (
@@ -59,13 +59,13 @@ const (
 	timer              // a timer fires after others of the same moment
 	last               // a goroutine runs only when no other can
 	split              // a read from a connection ends with a segment
-	pool               // a sync.Pool drops its items, or returns an older one
-	port               // a socket gets another port than the next
+	pool               // a sync.Pool drops its items (answer 1), or returns an older one
+	port               // a socket gets a lower port than the next (answer 1), or reuses one
 	kinds              // their number
 )
 
 // stall is the answer to a delay with which a goroutine waits until all others are blocked. The answer 1 lets each run
-// once, and those in between are pauses.
+// once, and those in between are pauses of 1, 2, 4, … µs.
 const stall = 19
 
 // The answers to a delay that suspend the whole process, for as long as the pauses from 2 to 18 take.
