@@ -27,10 +27,6 @@ type Log struct {
 // records. The returned records are durable.
 func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, error) {
 	l := &Log{disk: disk, name: name, synced: true, buffer: make([]byte, 0, 256)}
-	// An earlier process may have ended between a rename and the sync of the directory.
-	if err := disk.SyncDir(); err != nil {
-		return nil, nil, l.failed(err)
-	}
 	file, err := disk.Open(name)
 	if errors.Is(err, storage.ErrNotExist) {
 		return l, initial, l.Replace(func() {
@@ -41,6 +37,10 @@ func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, er
 	}
 	if err != nil {
 		return nil, nil, err
+	}
+	// An earlier process may have ended between a rename and the sync of the directory.
+	if err := disk.SyncDir(); err != nil {
+		return nil, nil, l.failed(err)
 	}
 	data, err := storage.ReadAll(file)
 	if err != nil {
