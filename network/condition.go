@@ -22,7 +22,7 @@ type Condition struct {
 	Delay     choice.Rate   // share of messages that are delayed by up to DelayBy
 	DelayBy   time.Duration // maximum delay
 	HoldUntil time.Duration // virtual time until which messages are held; they then arrive in order
-	Ordered   bool          // messages arrive in the order in which they were sent, as with TCP
+	Ordered   bool          // the messages of a connection keep their order, as with TCP: see scenarios.Setup.Ordered
 	Bandwidth int64         // bytes per second; messages queue behind each other; 0 means unlimited
 	Latency   *Latency      // replaces the latency of the link unless nil
 }

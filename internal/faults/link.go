@@ -27,7 +27,7 @@ type Latency struct {
 }
 
 // Ordered makes links deliver messages in the order in which they were sent,
-// as TCP does. A delayed message also delays those behind it.
+// as one connection of TCP does. A delayed message also delays those behind it.
 type Ordered struct {
 	From []sim.NodeID `json:"from,omitempty" doc:"only on links from these nodes"`
 	To   []sim.NodeID `json:"to,omitempty" doc:"only on links to these nodes"`
@@ -71,7 +71,9 @@ func (f Latency) inject(in *Injector) func() {
 	return in.impose(network.Condition{From: endpoints(f.From), To: endpoints(f.To), Latency: &f.Model})
 }
 func (f Ordered) inject(in *Injector) func() {
-	return in.impose(network.Condition{From: endpoints(f.From), To: endpoints(f.To), Ordered: true})
+	links := in.world.Network()
+	queue := links.ImposeQueue(endpoints(f.From), endpoints(f.To))
+	return func() { links.Remove(queue) }
 }
 
 // endpoints returns the network's numbers of nodes.

@@ -17,12 +17,13 @@ func isFault(c *network.Condition) bool {
 type imposed struct {
 	handle network.Handle
 	network.Condition
+	isQueue bool // see [Network.ImposeQueue]
 }
 
 // Impose implements [network.Network.Impose].
 func (n *Network) Impose(c network.Condition) network.Handle {
 	n.handles++
-	n.conditions = append(n.conditions, imposed{n.handles, c})
+	n.conditions = append(n.conditions, imposed{handle: n.handles, Condition: c})
 	if n.onKind != nil {
 		for _, kind := range c.Kinds {
 			n.onKind(kind)
@@ -38,6 +39,14 @@ func (n *Network) Impose(c network.Condition) network.Handle {
 	}
 	n.changed(c.From, c.To)
 	return n.handles
+}
+
+// ImposeQueue makes links keep the order of all their messages, as a queue in a router does. [network.Condition.Ordered] keeps
+// it only within a connection.
+func (n *Network) ImposeQueue(from, to []int) network.Handle {
+	handle := n.Impose(network.Condition{From: from, To: to, Ordered: true})
+	n.conditions[len(n.conditions)-1].isQueue = true
+	return handle
 }
 
 // Remove implements [network.Network.Remove].
@@ -123,6 +132,7 @@ func (n *Network) combine(s *linkState, l *link, kind *envelope.Kind) (others bo
 		s.duplicate = max(s.duplicate, c.Duplicate)
 		s.corrupt = max(s.corrupt, c.Corrupt)
 		s.ordered = s.ordered || c.Ordered
+		s.queue = s.queue || n.conditions[i].isQueue
 		s.reorder = max(s.reorder, c.Reorder)
 		s.delay = max(s.delay, min(c.Delay, choice.Always))
 		s.delayBy = max(s.delayBy, min(c.DelayBy, maxDelay))
@@ -141,6 +151,7 @@ func (n *Network) combine(s *linkState, l *link, kind *envelope.Kind) (others bo
 
 // linkState is how a link treats one type of message.
 type linkState struct {
+	queue                                    bool // all connections wait behind each other
 	cut, ordered                             bool
 	impaired                                 bool // by more than cuts, losses and latency
 	loss, duplicate, corrupt, reorder, delay choice.Rate

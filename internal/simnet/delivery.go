@@ -62,7 +62,7 @@ const maxDelay = 10 * 365 * 24 * time.Hour
 func (n *Network) Transmit(now time.Duration, from, to, kind, bytes int, fate Fate, d *Delivery) (undelayed time.Duration) {
 	*d = Delivery{}
 	l, f := n.flow(from, to, kind)
-	l.before, l.ordered = l.last, f.ordered
+	l.before, l.byConnection = l.last, f.ordered && !f.queue
 	index := f.next()
 	if f.cut {
 		d.Effects = Cut
@@ -203,7 +203,7 @@ func (n *Network) inOrder(l *link, f *flow, now time.Duration, d *Delivery) {
 // Abandon lets later messages overtake the latest one of a link, whose sender has given up its connection.
 func (n *Network) Abandon(from, to int) {
 	l := n.links[from][to]
-	if l.ordered {
+	if l.byConnection {
 		l.last = min(l.last, l.before)
 	}
 }
@@ -211,7 +211,7 @@ func (n *Network) Abandon(from, to int) {
 // CloseConnections lets the later messages of an endpoint overtake all that it has sent so far, since its process has ended.
 func (n *Network) CloseConnections(from int) {
 	for _, l := range n.links[from] {
-		if l != nil && l.ordered {
+		if l != nil && l.byConnection {
 			l.last = 0
 		}
 	}

@@ -46,7 +46,8 @@ type link struct {
 	free    time.Duration // when all messages so far will have been sent, with limited bandwidth
 	last    time.Duration // when the last message arrives that must keep its order
 	before  time.Duration // the value of last before the latest message
-	ordered bool          // that message was on an ordered link, and not merely held
+
+	byConnection bool // that message has kept the order of its connection, and not that of the whole link
 
 	from, to int
 }
