@@ -1,0 +1,3 @@
+package main
+
+import _ "seedbed.example/internal/dev/rapidseed"
