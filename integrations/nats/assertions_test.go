@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/runner"
 	"seedbed.example/scenarios"
@@ -28,7 +29,7 @@ func TestAssertionsAreReported(t *testing.T) {
 			{At: 7 * second, For: 12 * second, Fault: faults.Isolate{Node: servers[2]}},
 		})
 		setup := withKeys(w, cluster, scenarios.Setup{Faults: "calm", Span: 30 * second})
-		setup.Check = nil
+		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil } // only the assertions count
 		return setup
 	}).Inner()
 	const seeds = 20

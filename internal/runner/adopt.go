@@ -26,8 +26,7 @@ func (r *Result) Adopt(w *engine.World, complaint string) {
 		r.Violations = overruns
 	case complaint == "":
 		r.Verdict = checkers.Holds
-		countJudgement(&r.evidence, w.History())
-		own.countCalls(&r.evidence)
+		own.countJudgement(&r.evidence)
 		own.noteDropped(&r.evidence)
 		return
 	case len(own.violations()) > 0: // these have operations, which explain more than the complaint about them

@@ -151,13 +151,6 @@ func (c *checkResults) violations() []checkers.Violation {
 	return nil
 }
 
-// countCalls is for a run that has come to its checks. It adds to the evidence which of them were called.
-func (c *checkResults) countCalls(e *evidence.Evidence) {
-	for _, made := range c.made {
-		e.CountUse(evidence.MadeCheck, made.name, made.called)
-	}
-}
-
 // noteDropped is for a run that holds. A test may have its reasons to accept a violation, so that changes no verdict.
 func (c *checkResults) noteDropped(e *evidence.Evidence) {
 	found := c.violations()

@@ -37,11 +37,8 @@ func (r *run) evidence() evidence.Evidence {
 	if l.Store != nil && s.Check == nil {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
-	if s.Check == nil {
-		countJudgement(&all, w.History())
-	}
-	if s.Check == nil || r.checked {
-		r.countCalls(&all)
+	if s.Check == nil { // otherwise a check that is never called has been replaced, as in a world that builds on another
+		r.countJudgement(&all)
 	}
 	r.countActions(&all)
 	if r.namesUndrawnFaults() {
@@ -78,13 +75,18 @@ func (r *run) evidence() evidence.Evidence {
 
 func isOfCheck(item evidence.Item) bool { return item.Check != "" }
 
-// countJudgement is for a run without a [Setup.Check]. It adds whether anything else has judged the answers of its clients.
-func countJudgement(all *evidence.Evidence, h *history.History) {
+// countJudgement is for a run without a [Setup.Check]. It adds whether anything else has judged the answers of its clients, and
+// whether the checks that the test has made for those were called.
+func (r *run) countJudgement(all *evidence.Evidence) {
+	if !hasAnswersToJudge(r.world.History()) {
+		return
+	}
 	// A budget says nothing about answers.
 	judges := func(item evidence.Item) bool { return isOfCheck(item) && !item.IsBudget() }
 	isJudged := slices.ContainsFunc(all.Items, judges) || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
-	if hasAnswersToJudge(h) {
-		all.CountUse(evidence.SetupCheck, "", isJudged)
+	all.CountUse(evidence.SetupCheck, "", isJudged)
+	for _, made := range r.made {
+		all.CountUse(evidence.MadeCheck, made.name, made.called)
 	}
 }
 

@@ -116,7 +116,7 @@ func essentialGap(request evidence.Request) (g gap, essential bool) {
 		g.advice = `Give the Setup a Check, such as scenarios.Linearizable(w, "register"), or assert something with Always`
 	case evidence.MadeCheck:
 		g.text = "the test has made a check with " + request.Name + ", and nothing has called it"
-		g.advice = "Make it the Check of the Setup, or call it and look at its result. If it is not wanted, don't make it"
+		g.advice = "Make it the Check of the Setup, or call it and look at its result. If it is not wanted, don't make it, or give the Setup another Check"
 	case evidence.MessageKind:
 		g.text = "no message of the kind " + request.Name + " was sent, although the test names it"
 		g.advice = "See whether that is the name of its type, without the package; or let clients do more, or run more seeds"

@@ -36,8 +36,8 @@ const (
 	// another check can stand in for that.
 	SetupCheck Field = "Setup.Check"
 
-	// MadeCheck has the checks that the test has made with package scenarios, by the names of their functions. A run has used
-	// one if it was called.
+	// MadeCheck has the checks that the test has made with package scenarios, by the names of their functions. They are
+	// requested like SetupCheck, and a run has used one if it was called.
 	MadeCheck Field = "check"
 
 	// MessageKind has the kinds of message that Setup.Kinds, a condition of the network or World.AtSend names. A run has
