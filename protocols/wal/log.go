@@ -58,8 +58,10 @@ func Open(disk storage.Disk, name string, initial ...[]byte) (*Log, [][]byte, er
 	}
 	// An earlier process may have written records without syncing them. If its sync has failed, Linux has marked their
 	// pages as clean, and no later sync would write them. Only writing them again makes sure that they are on the disk.
-	if _, err := file.WriteAt(data[:end], 0); err != nil {
-		return nil, nil, l.failed(err)
+	if end > 0 {
+		if _, err := file.WriteAt(data[:end], 0); err != nil {
+			return nil, nil, l.failed(err)
+		}
 	}
 	l.synced = false
 	return l, records, l.Sync()
