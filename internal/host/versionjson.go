@@ -113,7 +113,7 @@ func lostInEntries(sent, echo reflect.Value, path string) string {
 		return ""
 	}
 	losses := make(map[string]bool)
-	for key, value := range sent.Seq2() { //seedbed:allow the losses are sorted
+	for key, value := range sent.Seq2() { // the order does not matter, since the losses are sorted
 		found := echo.MapIndex(key)
 		if !found.IsValid() {
 			return "a key of " + path

@@ -39,9 +39,8 @@ func (all *objects) refer(d digest, o object) digest {
 }
 
 // name returns a digest with the identity of the object.
-//
-//seedbed:allow fingerprints are only compared within a process
 func (o object) name(d digest) digest {
+	//seedbed:allow fingerprints are only compared within a process
 	return d.add(uint64(uintptr(o.address)), o.of).add(uint64(o.length), 6)
 }
 
