@@ -107,7 +107,7 @@ func TestMistakesAreDetected(t *testing.T) {
 				for _, need := range m.Needs {
 					correct[need.Parameter] = need.Value
 				}
-				mixed := m.ID == "service.deadlineNotPassed" // timed faults hardly ever show it
+				mixed := m.ID == "service.deadlineNotPassed" || m.ID == "lsm.syncAgain" // timed faults hardly ever show them
 				for _, seed := range seedsToDetect(t, m.ID) {
 					result := runScenario(t, s, runner.Config{Seed: seed, Mistake: m.ID, Mixed: mixed})
 					if result.Verdict != checkers.Violated {

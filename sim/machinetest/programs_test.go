@@ -29,6 +29,15 @@ import (
 // it. It returns the messages that the node wrote, one for each line.
 func run(t *testing.T, d time.Duration, build func(w *sim.World) sim.NodeID) (lines []string) {
 	t.Helper()
+	lines, found := runToViolation(d, build)
+	for _, v := range found {
+		t.Errorf("%s: %s", v.Checker, v.Message)
+	}
+	return lines
+}
+
+// runToViolation is like run, but returns the violations.
+func runToViolation(d time.Duration, build func(w *sim.World) sim.NodeID) (lines []string, found []sim.Violation) {
 	for again := true; again; {
 		w := sim.NewWorld(sim.Options{Choices: choice.Seed(1), Record: true})
 		node := build(w)
@@ -37,17 +46,14 @@ func run(t *testing.T, d time.Duration, build func(w *sim.World) sim.NodeID) (li
 		if again = w.Repeat(); again {
 			continue
 		}
-		for _, v := range w.Violations() {
-			t.Errorf("%s: %s", v.Checker, v.Message)
-		}
-		lines = nil
+		lines, found = nil, w.Violations()
 		for _, e := range w.Trace().Events {
 			if e.Kind == sim.NoteEvent && e.Node == node || e.Kind == sim.HaltEvent && e.Node == node {
 				lines = append(lines, e.Detail)
 			}
 		}
 	}
-	return lines
+	return lines, found
 }
 
 func equal(t *testing.T, got []string, want ...string) {
@@ -124,17 +130,13 @@ func TestProgramsEndAlone(t *testing.T) {
 		},
 	}
 	for want, end := range endings {
-		lines := run(t, time.Second, func(w *sim.World) sim.NodeID {
+		lines, found := runToViolation(time.Second, func(w *sim.World) sim.NodeID {
 			server := w.Machine("server", func() {
 				defer fmt.Println("not reached")
 				fmt.Println("started")
 				time.Sleep(10 * time.Millisecond)
-				file, _ := os.Create("/tmp/file")
-				file.WriteString("x")
-				file.Sync() // is ignored, so no panic is a violation
 				end()
 			})
-			w.Disk(server).SetConditions(storage.Conditions{SyncIgnored: choice.Always})
 			w.At(time.Millisecond, func() {
 				w.Crash(server)
 				w.Restart(server)
@@ -142,8 +144,14 @@ func TestProgramsEndAlone(t *testing.T) {
 			return server
 		})
 		text := strings.Join(lines, "\n")
-		if !strings.Contains(text, want) || strings.Contains(text, "not reached") || strings.Count(text, "started") < 3 {
-			t.Errorf("got\n%s\nwant %q, and another start after it", text, want)
+		value, isPanic := strings.CutPrefix(want, "panic: ")
+		switch {
+		case strings.Contains(text, "not reached"):
+			t.Errorf("%s: the deferred call has run:\n%s", want, text)
+		case isPanic && (len(found) != 1 || !strings.Contains(found[0].Message, "panicked: "+value)):
+			t.Errorf("got the violations %v, want %q", found, want)
+		case !isPanic && (len(found) > 0 || !strings.Contains(text, want) || strings.Count(text, "started") < 3):
+			t.Errorf("got %v and\n%s\nwant %q, and another start after it", found, text, want)
 		}
 	}
 }
@@ -178,9 +186,9 @@ func TestPanicsAreViolationsUnlessTheDiskFails(t *testing.T) {
 		"full disk":         {disk: storage.Conditions{Full: true}, second: true},
 		"failed sync":       {disk: storage.Conditions{SyncFailure: choice.Always}, second: true},
 		"failed read":       {disk: storage.Conditions{Unreadable: choice.Always}, second: true},
-		"bit rot":           {disk: storage.Conditions{BitRot: choice.Always}},
-		"ignored sync":      {disk: storage.Conditions{SyncIgnored: choice.Always}},
-		"misdirected write": {disk: storage.Conditions{Misdirect: choice.Always}},
+		"bit rot":           {disk: storage.Conditions{BitRot: choice.Always}, first: true},
+		"ignored sync":      {disk: storage.Conditions{SyncIgnored: choice.Always}, first: true},
+		"misdirected write": {disk: storage.Conditions{Misdirect: choice.Always}, first: true},
 	} {
 		for again := true; again; {
 			w := sim.NewWorld(sim.Options{Choices: choice.Seed(1), Disk: test.disk})

@@ -38,6 +38,7 @@ var outputs = []string{
 	"hunt failing --faults calm --set operations=2 --seeds 30 --keep-going",
 	"hunt undecided --faults calm --seeds 2",
 	"replay $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --explain --html file/run.html",
+	"replay $FROZEN/repros/raft.ackBeforeFsync.repro.json --explain",
 	"replay edited.repro.json",
 	"replay tests/testdata/seedbed/TestSaved/saved.repro.json",
 	"shrink $FROZEN/repros/raft.sessionNotInSnapshot.repro.json --runs 20",

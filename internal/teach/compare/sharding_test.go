@@ -20,9 +20,13 @@ func TestShardings(t *testing.T) {
 			`^virtual nodes +([6-9]|1[0-2])% .* 1[0-9][0-9]% `, `^modulo +(8[89]|9[0-3])% `)
 		ring, stopped, virtual, ranges, modulo := r[0], r[1], r[2], r[3], r[4]
 		for _, one := range []ShardingResult{virtual, ranges} {
-			if one.Moved < 6 || one.Moved > 12 || one.Load > 170 || one.During > 2*one.Before {
+			if one.Moved < 6 || one.Moved > 12 || one.During > 2*one.Before {
 				t.Errorf("seed %d: %+v", seed, one)
 			}
+		}
+		// A range has between half of its limit and the whole, depending on when it was last split.
+		if virtual.Load > 170 || ranges.Load >= 200 {
+			t.Errorf("seed %d: %+v", seed, r)
 		}
 		if ring.Load < 200 || modulo.Moved < 88 || modulo.Moved > 93 || modulo.Took < virtual.Took || stopped.During < 3*ring.During || stopped.During < 200*time.Millisecond {
 			t.Errorf("seed %d: %+v", seed, r)

@@ -191,7 +191,7 @@ func TestShrinkingKeepsTheActionsThatMatter(t *testing.T) {
 	}
 }
 
-func TestAddressesOfTheReleaseGiveTheSameRuns(t *testing.T) {
+func TestAddressesOfTheReleaseGiveTheRecordedRuns(t *testing.T) {
 	text, err := os.ReadFile("testdata/ebdbc4f.txt")
 	if err != nil {
 		t.Fatal(err)
