@@ -98,8 +98,8 @@ func (e environment) hide(text string) string {
 	hiddenTo := 0
 	for at := 0; at+shortest <= len(text); at++ {
 		for _, g := range e[text[at:at+shortest]] {
-			end := at + len(g.text)
-			if end <= hiddenTo || !strings.HasPrefix(text[at:], g.text) || isInNumber(text, at, end) || !g.isSecret() {
+			end := at + g.lengthIn(text[at:])
+			if end == at || end <= hiddenTo || isInNumber(text, at, end) || !g.isSecret() {
 				continue
 			}
 			if at >= hiddenTo {
@@ -113,6 +113,25 @@ func (e environment) hide(text string) string {
 		return text
 	}
 	return out.String() + text[hiddenTo:]
+}
+
+// lengthIn returns how many bytes at the beginning of a text give the value away, or 0. That is all of the giveaway, or as much as
+// is left where a long text was cut short.
+func (g giveaway) lengthIn(text string) int {
+	n := 0
+	for n < min(len(text), len(g.text)) && text[n] == g.text[n] {
+		n++
+	}
+	if n == len(g.text) {
+		return n
+	}
+	// The dots of the mark may have matched too.
+	n = len(strings.TrimRight(text[:n], "."))
+	rest := strings.TrimLeft(text[n:], "`\"'")
+	if strings.HasPrefix(rest, "...") || strings.HasPrefix(rest, "…") {
+		return n
+	}
+	return 0
 }
 
 const digits = "0123456789"
