@@ -25,6 +25,9 @@ func (l *workload) rejectRefusal(c *change) {
 		l.world.Examined.Omit("changes that led to another page than a success does, which is taken for an error")
 		c.err = fmt.Errorf("it leads to %s, which is %w", c.describePage(), errOtherPage)
 	case (said == denies || said == complains) && said != l.usualTone:
+		if said == complains { // which, unlike a denial, may stand beside a success that is said in unknown words
+			l.world.Examined.Omit("changes whose answers had the status 2xx and errors, which are taken for refusals")
+		}
 		c.text, c.err = "", errors.New("the answer is an error: "+excerpt(c.text))
 	}
 }
@@ -44,6 +47,9 @@ var (
 	flagFields   = []string{"ok", "success", "succeeded", "successful", "acknowledged"}
 	statusFields = []string{"status", "result", "outcome", "code"}
 	errorFields  = []string{"error", "errors"}
+
+	// If one of these is false, the request may still have succeeded, as when the thing was there already.
+	effectFields = []string{"created", "saved", "stored", "inserted", "added", "updated", "deleted", "removed", "accepted", "committed"}
 
 	successWords = []string{"ok", "success", "succeeded", "successful", "created", "accepted", "saved", "deleted", "201", "202"}
 	denialWords  = []string{"error", "fail", "failure"}
@@ -84,6 +90,8 @@ func toneOfField(name string, value any) tone {
 	isFlag, isStatus := slices.Contains(flagFields, name), slices.Contains(statusFields, name)
 	switch {
 	case isFlag && (word == "true" || word == "1"), isStatus && slices.Contains(successWords, word):
+		return affirms
+	case word == "true" && slices.Contains(effectFields, name):
 		return affirms
 	case isFlag && (word == "false" || word == "0"), isStatus && slices.Contains(denialWords, word):
 		return denies

@@ -7,12 +7,13 @@ import (
 
 func TestToneOfAnAnswer(t *testing.T) {
 	for want, texts := range map[tone][]string{
-		silent: {``, `saved`, `[{"error": "x"}]`, `{"id": 1, "errors": []}`, `{"result": 1, "error": null}`, `{"status": "failed"}`},
+		silent: {``, `saved`, `[{"error": "x"}]`, `{"id": 1, "errors": []}`, `{"result": 1, "error": null}`, `{"status": "failed"}`, `{"created": false}`},
 		affirms: {
 			`{"ok": true, "errors": ["slow"]}`,
 			`{"Success": true, "Error": "slow"}`,
 			`{"status": "OK", "error": "slow"}`,
 			`{"result": "created", "ok": false}`,
+			`{"id": 7, "created": true, "errors": ["slow"]}`,
 			`{"code": 201, "errors": ["slow"]}`,
 			`{"data": {"add": {"id": 1, "author": null}}, "errors": [{"message": "no author"}]}`,
 			`{"data": {"remove": true}, "errors": [{"message": "slow"}]}`,
