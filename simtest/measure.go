@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
 )
 
@@ -26,10 +29,11 @@ func (p *property) measure(t *testing.T) {
 		defer stop()
 	}
 	var unknown []*explore.Report
+	var why reason.Reason // of the first of those
 	found, err := h.Measure(ctx, int(min(p.settings.hunts, 10_000)), func(r *explore.Report) {
-		isCutShort := ctx.Err() != nil && len(r.Unknown) == 0 // which a note says below
-		if r.Verdict() == checkers.Unknown && !isCutShort {
-			unknown = append(unknown, r)
+		doubt := doubtAbout(r, r.From == h.From)
+		if doubt.Exists() {
+			unknown, why = append(unknown, r), cmp.Or(why, doubt)
 		}
 	})
 	if err != nil && ctx.Err() == nil {
@@ -58,9 +62,24 @@ func (p *property) measure(t *testing.T) {
 	// Such a hunt has not shown that the failure is rare, so the figures must not pass for a measurement.
 	if len(unknown) > 0 {
 		first := unknown[0]
-		_, why := first.Facts().Verdict()
 		p.summary.Verdict = "The verdict on " + prose.Count(len(unknown), "hunt") + " is unknown."
 		p.failWith(t, fmt.Sprintf("unknown: %d of %d hunts have no verdict. The first has ended after %s: %s\nRun again: %s",
 			len(unknown), found.Hunts, prose.Count(first.Runs, "run"), readable(why.String()), p.commandForRuns(first.From, first.Runs)))
 	}
+}
+
+// doubtAbout returns why the verdict of one hunt of a measurement is unknown, if it is. The end of the time for the measurement is
+// no reason, and a note says so.
+func doubtAbout(r *explore.Report, isFirst bool) reason.Reason {
+	facts := r.Facts()
+	wasCutShort := facts.Interrupted
+	facts.Interrupted = false
+	verdict, why := facts.Verdict()
+
+	// A hunt that had just begun lacks evidence by chance, and the earlier ones have shown what the test does.
+	hadJustBegun := wasCutShort && (r.Runs == 0 || !isFirst && r.Runs < judge.CoverageRuns)
+	if verdict != checkers.Unknown || hadJustBegun && len(r.Unknown) == 0 {
+		return reason.Reason{}
+	}
+	return why
 }
