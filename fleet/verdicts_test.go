@@ -81,10 +81,12 @@ func TestAllFrontEndsAgree(t *testing.T) {
 				if world.needsRuns && frontEnd.fewRuns {
 					want, says = checkers.Holds, ""
 				}
-				// A property of rapid may judge the answers by itself, and a single run only lists the gap.
-				needsNoCheck := strings.HasSuffix(frontEnd.args, "=TestRapid") || frontEnd.args == "run world"
-				if world.name == "no check" && needsNoCheck {
+				if world.name == "no check" && frontEnd.args == "run world" { // a single run only lists the gap
 					want, says = checkers.Holds, "only that the system kept running"
+				}
+				// Seedbed does not see that a property calls a function of its own, unless that counts what it examines.
+				if world.name == "check that does not count" && strings.HasSuffix(frontEnd.args, "=TestRapid") {
+					want, says = checkers.Unknown, "nothing has judged the answers"
 				}
 				checkVerdict(t, command(frontEnd.args), want, says)
 			}

@@ -85,6 +85,12 @@ func (r *run) countJudgement(all *evidence.Evidence) {
 	judges := func(item evidence.Item) bool { return isOfCheck(item) && !item.IsBudget() }
 	isJudged := slices.ContainsFunc(all.Items, judges) || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
 	all.CountUse(evidence.SetupCheck, "", isJudged)
+
+	// A property of rapid has no Setup.Check, and replaces a check by calling another one.
+	replaces := func(item evidence.Item) bool { return judges(item) && item.What != evidence.InvariantRuns }
+	if slices.ContainsFunc(all.Items, replaces) {
+		return
+	}
 	for _, made := range r.made {
 		all.CountUse(evidence.MadeCheck, made.name, made.called)
 	}
