@@ -29,8 +29,8 @@ import (
 //     answer and none got one. A pause of all clients before the attempt that succeeds does not count.
 //
 // They are measured from the beginning of the fault phase until the clients have finished, and at least for [Setup.Span].
-// [Setup.Ready] and [Setup.Rest] don't count, except for [Measure]. If no run has a figure, the verdict is unknown. In a
-// property of simtest.Rapid, they are measured from the first call of Budget to the end of the property.
+// [Setup.Ready] and [Setup.Rest] don't count, except for [Measure]. In a property of simtest.Rapid, they are measured from the
+// first call of Budget to the end. If no run has a figure, the verdict is unknown, except for the single run of a script.
 //
 // A storm ends its run early: after 20,000 or more messages, if those have used up the budget for ten times as many operations
 // as the run has called or [Workload.Operations] has, and 1,000 more.

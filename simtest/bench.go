@@ -29,10 +29,9 @@ import (
 // Bench once in a benchmark, and not in a loop; for several worlds use b.Run.
 //
 // A run with a violation fails the benchmark. It is shrunk and explained, but not saved. Unlike [Run], Bench does not ask
-// that the runs cover all situations, or that a check has evidence. It does fail if a check was never called, or
-// if no run has the figure of a budget.
-// SEEDBED_SEED, SEEDBED_SEEDS, SEEDBED_FROM, SEEDBED_SET and SEEDBED_IGNORE apply, and the runs that are ignored have no part in
-// the figures.
+// that the runs cover all situations, or that a check has evidence. It does fail if a check was never called, or if no run has
+// the figure of a budget. SEEDBED_SEED, SEEDBED_SEEDS, SEEDBED_FROM, SEEDBED_SET and SEEDBED_IGNORE apply, and the runs that are
+// ignored have no part in the figures.
 func Bench(b *testing.B, seeds Seeds, world World) {
 	b.Helper()
 	known, _ := benchmarks.LoadOrStore(b.Name(), new(benchmark))
