@@ -13,13 +13,13 @@ func TestRapidHasAFixedSeed(t *testing.T) {
 		rapid = "pgregory.net/rapid"
 		fixer = "seedbed.example/internal/dev/rapidseed"
 		name  = "rapidseed_test.go"
-		// These tests run in a module of a user, and get their seed from a flag.
-		outside = "internal/dev/outside/testdata/failures"
 	)
+	// These tests run in a module of a user, and get their seed from a flag.
+	outside := []string{"internal/dev/outside/testdata/failures", "integrations/programs/testdata/asserts"}
 	var users, fixed []string
 	for _, i := range allImports(t) {
 		dir := path.Dir(i.file)
-		if i.path == rapid && strings.HasSuffix(i.file, "_test.go") && dir != outside {
+		if i.path == rapid && strings.HasSuffix(i.file, "_test.go") && !slices.Contains(outside, dir) {
 			users = append(users, dir)
 		}
 		// An example can't import an internal package, so it sets the flag itself.

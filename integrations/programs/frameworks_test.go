@@ -77,7 +77,7 @@ func TestExcusedAssertionHidesNoLaterFailure(t *testing.T) {
 func TestAssertionsCountInTheProcessOfATest(t *testing.T) {
 	const message = `"the record is saved"`
 	for _, version := range []string{"v0.7.2", "v0.9.0", "v0.9.0-default-no-op"} {
-		command := exec.Command("go", "-C", moduleWithSDK(t, version), "tool", "simtest", "-count=1", "-v", ".")
+		command := exec.Command("go", "-C", moduleWithSDK(t, version), "tool", "simtest", "-count=1", "-v", ".", "-rapid.seed=1")
 		command.Env = append(command.Environ(), "CGO_ENABLED=0") // which saves the second build
 		output, _ := command.CombinedOutput()
 		withoutSubtests := regexp.MustCompile(`=== RUN +\w+/`).ReplaceAllString(string(output), "")

@@ -1,3 +1,0 @@
-package main
-
-import _ "seedbed.example/internal/dev/rapidseed"
