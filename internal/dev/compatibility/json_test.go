@@ -82,7 +82,7 @@ func TestJSONFieldsRemain(t *testing.T) {
 	write(t, filepath.Join(dir, "edited.repro.json"), strings.NewReplacer(
 		`"plan": [`, `"plan": [{"at":"0s","fault":"loss","rate":"1%","kinds":["TimeoutNow"]},`,
 		`"overrides": [`, `"overrides": [{"domain":"rand","subject":"nobody","index":0,"value":1},`,
-	).Replace(string(read(t, released+"/repros/raft.sessionNotInSnapshot.repro.json"))))
+	).Replace(string(read(t, released+"/repros/raft.ackBeforeFsync.repro.json"))))
 	expand := strings.NewReplacer(
 		"$SMALL", "--faults plan.json --nodes 3 --set clients=2 --set operations=20 --set span=1s",
 		"$BUG", "--mistake raft.staleLeaderRead",
