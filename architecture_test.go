@@ -16,20 +16,20 @@ import (
 // import those of its own layer and below. A directory stands for all packages in it.
 var layers = [][]string{
 	{"sim/choice", "internal/base"},
-	{"network", "clock", "storage", "sim/history", "internal/simnet", "internal/simdisk", "internal/tcp", "internal/checklog",
-		"internal/choicelog", "internal/historyfile", "internal/callstack", "internal/envelope", "internal/toolchain"},
-	{"internal/engine"},
-	{"internal/guest", "internal/record", "internal/conduct", "internal/watch"},
-	{"internal/host"},
+	{"network", "clock", "storage", "sim/history", "internal/core/simnet", "internal/core/simdisk", "internal/realcode/tcp", "internal/core/checklog",
+		"internal/core/choicelog", "internal/histories/historyfile", "internal/core/callstack", "internal/core/envelope", "internal/toolchain"},
+	{"internal/core/engine"},
+	{"internal/realcode", "internal/plugin/record", "internal/plugin/conduct", "internal/plugin/watch"},
+	{"internal/realcode/host"},
 	{"sim"},
-	{"sim/faults", "internal/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models",
-		"internal/shadow", "internal/narrate"},
+	{"sim/faults", "internal/run/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models",
+		"internal/run/shadow", "internal/plugin/narrate"},
 	{"invariant"},
 	{"checkers", "protocols"},
-	{"internal/runner"},
-	{"scenarios", "internal/bundled"},
+	{"internal/run/runner"},
+	{"scenarios", "internal/teach/bundled"},
 	{"internal/report"},
-	{"internal/pipeline"},
+	{"internal/search"},
 	{"internal/search"},
 	{"internal/teach"},
 	{"internal/command"},
@@ -141,7 +141,7 @@ func TestEachInternalPackageHasAComment(t *testing.T) {
 // Whoever reads the engine needs little else, and its tests compile quickly.
 func TestEngineImportsLittle(t *testing.T) {
 	all, lines := packages(t), 0
-	imported := []string{"internal/engine"}
+	imported := []string{"internal/core/engine"}
 	for i := 0; i < len(imported); i++ {
 		found := all[imported[i]]
 		for _, file := range found.GoFiles {

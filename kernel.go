@@ -8,7 +8,7 @@ import "embed"
 // copies them into the standard library of a simulated test. They are here because a package can embed only the files
 // below its own directory.
 //
-//go:embed internal/guest/linux/*[^t].go internal/guest/linux/*[^s]t.go internal/guest/subnet/subnet.go
-//go:embed internal/simdisk/*[^t].go storage/*[^t].go sim/choice/*[^t].go sim/choice/*[^s]t.go
-//go:embed internal/tcp/*[^t].go internal/tcp/*[^s]t.go internal/tcp/*[^e]st.go
+//go:embed internal/realcode/linux/*[^t].go internal/realcode/linux/*[^s]t.go internal/realcode/subnet/subnet.go
+//go:embed internal/core/simdisk/*[^t].go storage/*[^t].go sim/choice/*[^t].go sim/choice/*[^s]t.go
+//go:embed internal/realcode/tcp/*[^t].go internal/realcode/tcp/*[^s]t.go internal/realcode/tcp/*[^e]st.go
 var Kernel embed.FS

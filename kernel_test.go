@@ -11,7 +11,7 @@ import (
 )
 
 func TestKernelHasAllThatTheSimulatedLinuxImports(t *testing.T) {
-	for dirs := []string{"internal/guest/linux"}; len(dirs) > 0; dirs = dirs[1:] {
+	for dirs := []string{"internal/realcode/linux"}; len(dirs) > 0; dirs = dirs[1:] {
 		linux := build.Default
 		linux.GOOS, linux.GOARCH = "linux", "amd64"
 		p, err := linux.ImportDir(dirs[0], 0)

@@ -1,7 +1,7 @@
 package checkers
 
 import (
-	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/core/checklog"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )

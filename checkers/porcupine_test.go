@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/models"
 )
 

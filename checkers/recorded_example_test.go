@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/models"
 )
 

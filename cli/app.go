@@ -13,10 +13,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/command/terminal"
-	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/report/terminal"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/vet"
 )
 

@@ -8,7 +8,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/base/cachedir"
 )
 
 // An amount is a number of entries of the cache, and their size.

@@ -14,10 +14,10 @@ import (
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/textfile"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historycheck"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/search/historycheck"
+	"seedbed.example/internal/search/printer"
 )
 
 // checkHeap is the size of the heap at which a check begins to save memory instead of time.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/claims"
 )
 

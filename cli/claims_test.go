@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 )
 
 func TestClaimOfAScenarioThatTheProgramLacks(t *testing.T) {

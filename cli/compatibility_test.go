@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
+	"seedbed.example/internal/teach/bundled"
 )
 
 func TestCommandsAndFlagsOfTheReleaseRemain(t *testing.T) {

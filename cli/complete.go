@@ -8,11 +8,11 @@ import (
 	"github.com/spf13/pflag"
 
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/historyfile"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/search/historycheck"
+	"seedbed.example/internal/histories/historycheck"
+	"seedbed.example/internal/histories/historyfile"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/strategy"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/internal/teach/course"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // invoke runs the command in this process, and returns what it prints to both outputs.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"weak"
 
-	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // Machines have their own copies of all that package variables lead to. A copy of the context would undo half of its

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/pipeline/replayer"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/replayer"
 )
 
 // corpusObject is a repro file of a corpus as JSON, with the result of its run.

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"testing"
 
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/report/terminal"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/sim"
 )

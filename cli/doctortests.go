@@ -10,11 +10,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/report/terminal"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/internal/teach/source"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // isPath reports whether the argument is the path of a package, not a scenario.

@@ -12,8 +12,8 @@ import (
 
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 )
 

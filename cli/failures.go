@@ -7,11 +7,11 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/triage"
 )
 
 // failureGroups is the failures of a hunt that kept going, grouped by what they

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/command/terminal"
-	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/report/terminal"
+	"seedbed.example/internal/search/shrinker"
 )
 
 // A grouping can end early, for example when a machine spins.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
 )
 
 func TestFindingOfAFailure(t *testing.T) {

@@ -12,13 +12,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 const fleetExample = "nats://localhost:4222"

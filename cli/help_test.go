@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // The examples in help texts fit the scenarios of the program.

@@ -13,13 +13,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/strategy"
+	"seedbed.example/internal/search/triage"
 )
 
 // defaultSeeds is the number of seeds that a hunt runs by default.

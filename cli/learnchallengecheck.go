@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/report/terminal"
 	"seedbed.example/internal/teach/course"
 )
 

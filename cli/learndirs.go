@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/teach/course"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // lessonsName is that of the directory in which learners have their code.

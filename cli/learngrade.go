@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/grading"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // gradesObject is the table of a class as JSON.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/gotest/testrun"
 	"seedbed.example/internal/teach/course"
 )
 

@@ -10,9 +10,9 @@ import (
 	"strconv"
 	"testing"
 
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // The page of claims says that a hunt finds each mistake that it names. The commands of the course are run by

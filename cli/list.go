@@ -8,10 +8,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/checklog"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/checklog"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/strategy"
 	"seedbed.example/protocols/mistake"
 )
 

@@ -12,11 +12,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/maelstrom"
 )
 

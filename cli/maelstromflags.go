@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/maelstrom"
 )
 

@@ -6,7 +6,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 )
 

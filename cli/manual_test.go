@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/variables"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // A vocabulary has the commands and flags that a page may name.

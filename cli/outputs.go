@@ -8,12 +8,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/testwriter"
-	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/testwriter"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/maelstrom"
 )
 

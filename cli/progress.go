@@ -12,9 +12,9 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/command/terminal"
+	"seedbed.example/internal/report/terminal"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/printer"
 	"seedbed.example/internal/teach/source"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/textfile"
-	"seedbed.example/internal/historyfile"
-	"seedbed.example/internal/search/historycheck"
+	"seedbed.example/internal/histories/historycheck"
+	"seedbed.example/internal/histories/historyfile"
 )
 
 // readingStopped says why a history was not read or checked to its end.

@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 )
 
 func (a *app) replayCommand() *cobra.Command {

@@ -10,10 +10,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/textfile"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/gotest/testrun"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/teach/course"
 	"seedbed.example/internal/teach/source"
 )

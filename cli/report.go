@@ -8,12 +8,12 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/maelstrom"
 	"seedbed.example/sim"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
 )
 
 func (a *app) runCommand() *cobra.Command {

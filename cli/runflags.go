@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim/choice"
 )
 

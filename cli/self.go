@@ -8,8 +8,8 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // self returns the command that runs this program again, ready to be pasted into

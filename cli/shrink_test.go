@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/search/shrinker"
 )
 
 func TestShrinkingClaimsNoGrowth(t *testing.T) {

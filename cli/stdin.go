@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/teach/maelstrom"
 )
 

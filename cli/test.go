@@ -10,10 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/search/testrun"
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/gotest/testrun"
+	"seedbed.example/internal/realcode/overlay"
 )
 
 // testCommand is go test with goroutines whose order a seed decides.

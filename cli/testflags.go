@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/search/testrun"
-	"seedbed.example/internal/toolchain/gocmd"
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/gotest/testrun"
 )
 
 // A search is the flags of the test command itself. Without -seeds and -for there is none, and seeds is 0.

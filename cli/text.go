@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/search/printer"
 )
 
 func runs(n uint64) string { return prose.LargeCount(n, "run") }

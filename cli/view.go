@@ -14,7 +14,7 @@ import (
 
 	"seedbed.example/internal/base/filename"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 func (a *app) viewCommand() *cobra.Command {

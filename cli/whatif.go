@@ -18,12 +18,12 @@ import (
 	"sync"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/search/testrun"
+	"seedbed.example/internal/gotest/testrun"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/search/whatif"
 	"seedbed.example/internal/teach/playground"
 	"seedbed.example/internal/teach/source"
-	"seedbed.example/internal/teach/whatif"
 )
 
 // namesRepro reports whether the argument of serve is meant to be a repro file, and not a directory.

@@ -12,7 +12,7 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/zoo"
+	"seedbed.example/internal/teach/zoo"
 )
 
 func (a *app) zooCommand() *cobra.Command {

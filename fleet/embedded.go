@@ -15,7 +15,7 @@ import (
 	"github.com/gofrs/flock"
 	"github.com/nats-io/nats-server/v2/server"
 
-	"seedbed.example/internal/toolchain/cachedir"
+	"seedbed.example/internal/base/cachedir"
 )
 
 // An embeddedServer is shared by the tests of a process, which may be parallel. It runs while it has clients.

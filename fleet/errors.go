@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
 )
 

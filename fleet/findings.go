@@ -10,9 +10,9 @@ import (
 
 	"github.com/nats-io/nats.go/jetstream"
 
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 )
 
 // short returns a name for a text that can be part of a subject.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/nats-io/nats-server/v2/server"
 
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
 )
 
 // A stallingLink passes one connection on to a server. It holds back the first answer that has a text, until the client

@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/toolchain/cachedir"
 	"seedbed.example/sim"
 )
 

@@ -7,11 +7,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim/choice"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"seedbed.example/internal/base/jsonfile"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
 )
 
 // The findings of a property are one value of the bucket. In version 1 of the format it is their list.

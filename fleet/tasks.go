@@ -14,11 +14,11 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // deliveries is how often a task is given out. If it has no result by then, it probably ends the workers.

@@ -7,8 +7,8 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/simdisk"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

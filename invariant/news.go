@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

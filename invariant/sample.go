@@ -1,7 +1,7 @@
 package invariant
 
 import (
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/sim/choice"
 )
 

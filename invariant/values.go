@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim"
 )
 

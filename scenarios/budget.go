@@ -3,9 +3,9 @@ package scenarios
 import (
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/watch/figures"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch/figures"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

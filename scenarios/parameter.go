@@ -1,6 +1,6 @@
 package scenarios
 
-import "seedbed.example/internal/runner"
+import "seedbed.example/internal/run/runner"
 
 // A Parameter is a setting of a [Scenario], which a flag of the command can change. The
 // functions below return the usual ones.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/watch"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/history"
 )
 

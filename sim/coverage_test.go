@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/watch"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/choice"
 )
 

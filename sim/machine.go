@@ -6,7 +6,7 @@ import (
 	"os"
 	"time"
 
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
 )
 
 // A Command is a main package or an installed program, and how it is built and started.

@@ -3,8 +3,8 @@ package sim
 import (
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )

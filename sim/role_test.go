@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
 )
 

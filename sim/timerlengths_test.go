@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/watch"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
 )
 

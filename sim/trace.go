@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
 )
 
 // Trace returns the trace of the run, or nil if [Options.Record] is not set.

@@ -3,8 +3,8 @@ package sim
 import (
 	"fmt"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
 )
 
 // A Version is one release of a server's code: see [World.AddVersions].

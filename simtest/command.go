@@ -9,8 +9,8 @@ import (
 
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/realcode/overlay"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/sim"
 )
 

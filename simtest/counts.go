@@ -5,8 +5,8 @@ import (
 	"os"
 	"testing"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
 )
 
 // logCounts says what runs that hold have reached: with -v, in the summary, and in the file that the environment names.

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 )
 
 // debug repeats a recorded run in a debugger, if the test was asked to. File has that run, or is "".

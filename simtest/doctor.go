@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/internal/search/testverdict"
 )

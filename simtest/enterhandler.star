@@ -17,7 +17,7 @@ def step():
 def main():
     dlv_command("continue")
     functions = stack()
-    waits = [f for f in functions if f.startswith((ENGINE + "internal/engine.(*Process).", ENGINE + "sim.(*Process)."))]
+    waits = [f for f in functions if f.startswith((ENGINE + "internal/core/engine.(*Process).", ENGINE + "sim.(*Process)."))]
     if not waits:
         # A state machine has a handler, which is the next call.
         for _ in range(3):

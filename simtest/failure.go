@@ -12,11 +12,11 @@ import (
 
 	"seedbed.example/internal/base/atomicfile"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // The maximum number of lines of each part of a report.

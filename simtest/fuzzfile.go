@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/triage"
 )
 
 // fuzzFiles returns the inputs that the go command has saved for a fuzz test.

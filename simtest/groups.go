@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // failGroups reports the failures of a hunt that has kept going: one of each group, each in a subtest.

@@ -15,9 +15,9 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/guest/machine"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/machine"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 )
 
 // A logger records what a test logs.

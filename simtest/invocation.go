@@ -12,9 +12,9 @@ import (
 	"strings"
 	"sync"
 
-	"seedbed.example/internal/guest/container"
-	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/realcode/container"
+	"seedbed.example/internal/realcode/overlay"
 )
 
 // An invocation is how the user has started the tests. The commands and paths of a report must work in the directory

@@ -11,8 +11,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 )
 
 // measure hunts several times, each time from another first seed, and logs how many runs and how much time it took to

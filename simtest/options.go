@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/strategy"
 )
 
 // Options say in the code of a test how its seeds are run. The zero value is what the function [Run] uses.

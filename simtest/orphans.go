@@ -12,8 +12,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/store"
 )
 
 // This file finds the saved failures that no test reads, since their test or subtest was renamed.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/guest/console"
-	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/search/executor"
 )
 
 // How many lines that the nodes of a run print go to the terminal, besides those under the steps of its report.

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 )
 
 func TestPlanReactsOnlyWithTheKindsThatItIsGiven(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

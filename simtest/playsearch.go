@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/conduct"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/plugin/conduct"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/replayer"
 )
 
 // searchNear looks for a failure near the run of a fixture, if that is a regression test which has held. Otherwise it returns nil.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

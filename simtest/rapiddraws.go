@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
 )
 
 // Rapid's own files hold its random numbers by position, so one more draw gives all later ones other values. A repro file

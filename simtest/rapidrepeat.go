@@ -5,7 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/search/executor"
 )
 
 // wantsRepeat reports whether the next check is made twice. Like a hunt, rapid repeats one run in forty, and ten at most.

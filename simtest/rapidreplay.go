@@ -11,12 +11,12 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/sim"
 )
 

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 )
 
 // RapidRun is [Run] for a world whose sizes and settings rapid draws. Each check of rapid calls draw once, and runs the world

@@ -11,9 +11,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
 )
 
 // runSaved runs the saved failures of a test, each in the world that its draws give today. It reports whether rapid is to

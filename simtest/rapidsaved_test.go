@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -12,8 +12,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 )
 
 // This file makes up for what rapid does not pass on to the Go test.

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/triage"
 )
 
 // A recorded run has a trace and, if it fails, the neighbors that its explanation and its page compare it with.

@@ -14,11 +14,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // replayOne makes the run of a file that its report tells. It makes others only if that run holds without having followed

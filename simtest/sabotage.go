@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/guest/sabotage"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 )
 
 // sabotage makes the runs of a hunt that has passed again, under each kind of sabotage that the environment asks for,

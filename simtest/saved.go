@@ -14,11 +14,11 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // saved returns the repro files of a test, sorted by name.

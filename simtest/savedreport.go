@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/triage"
 )
 
 // recordReplay returns the run of a replay that a report tells. It has a trace only if somebody will read that.

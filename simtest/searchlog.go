@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"seedbed.example/internal/guest/machine"
+	"seedbed.example/internal/realcode/machine"
 )
 
 // A searchLog writes to the log of a test while runs are in progress. Logging takes the test's lock, for which a machine

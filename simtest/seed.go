@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/triage"
 )
 
 // firstRun returns the configuration of the run with which a hunt from this seed begins.

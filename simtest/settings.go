@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/base/variables"
-	"seedbed.example/internal/guest/sabotage"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/internal/search/doctor"
-	"seedbed.example/internal/toolchain/testinputs"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/strategy"
 )
 
 // The environment variables that change what a test runs.

@@ -5,8 +5,8 @@ import (
 
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/shell"
-	"seedbed.example/internal/pipeline/diagnosis"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/diagnosis"
 	"seedbed.example/internal/search/explore"
 )
 

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/export"
+	"seedbed.example/internal/search/executor"
 )
 
 // noteFailure adds a failure to the summary of the test. The first line of its account becomes the heading.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 )
 
 // This file deals with worlds that call t.Error, t.Fatal or t.Skip, directly or through a library of assertions.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // readable makes a text fit for the output of a test, if it has keys, values, names or logs of the system.

@@ -13,12 +13,12 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 )
 
 // fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the

@@ -8,8 +8,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/pipeline/judge"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/internal/search/testverdict"
 )
 

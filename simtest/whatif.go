@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"testing"
 
-	"seedbed.example/internal/guest/console"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/teach/whatif"
+	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/whatif"
 )
 
 // answerPlayground lets the command serve change the run of a file, if that belongs to this world.

@@ -11,10 +11,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/testwriter"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/testwriter"
 )
 
 // writeTestLine returns the line of a report that says how to write its run as a test, or "". File has that run.

@@ -70,7 +70,7 @@ jobs:
       - name: Machines and programs
         if: ${{ !cancelled() && runner.os == 'Linux' }}
         run: |
-          go tool simtest -count=1 -short -timeout 1h ./internal/guest/linux ./internal/guest/machine
+          go tool simtest -count=1 -short -timeout 1h ./internal/realcode/linux ./internal/realcode/machine
           go tool simtest -count=1 -short -timeout 1h -tags long ./sim/machinetest
           go run ./internal/dev/hashes logstore
       # The runners for macOS have no Docker. Here the command builds the image that a Mac with Apple silicon gets.

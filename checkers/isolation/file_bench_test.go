@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/sim/history"
 )
 

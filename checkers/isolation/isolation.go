@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/core/checklog"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )

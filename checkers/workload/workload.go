@@ -18,7 +18,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/core/checklog"
 	"seedbed.example/sim/history"
 )
 

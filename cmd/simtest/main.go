@@ -22,10 +22,10 @@ import (
 	"strings"
 	"syscall"
 
-	"seedbed.example/internal/guest/container"
-	"seedbed.example/internal/guest/overlay"
-	"seedbed.example/internal/toolchain/gocmd"
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/base/gocmd"
+	"seedbed.example/internal/base/goflags"
+	"seedbed.example/internal/realcode/container"
+	"seedbed.example/internal/realcode/overlay"
 )
 
 const usage = `usage: go tool simtest [-container] [FLAGS OF go test] [PACKAGES]

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/base/goflags"
 )
 
 func TestFlagsOfTheUserAreKept(t *testing.T) {

@@ -29,15 +29,15 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/bundled/raftscenario"
-	"seedbed.example/internal/command/printer"
-	"seedbed.example/internal/command/terminal"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/report/terminal"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/printer"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/teach/bundled/raftscenario"
 )
 
 // mistake breaks a rule of Raft. "seedbed list raft" prints the others.

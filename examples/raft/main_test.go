@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/command/printer"
+	"seedbed.example/internal/search/printer"
 )
 
 // The example starts its own executable to repeat a seed, and here that is the test.

@@ -6,11 +6,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/plainpostgres"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"seedbed.example/internal/dev/released"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

@@ -14,7 +14,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/plainpostgres"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

@@ -15,7 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

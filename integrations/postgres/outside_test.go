@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"

@@ -11,7 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/postgres"
 )
 

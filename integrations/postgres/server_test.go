@@ -13,7 +13,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"

@@ -9,8 +9,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/postgres"

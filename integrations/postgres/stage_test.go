@@ -11,10 +11,10 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/plainpostgres"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/faults"
 	"seedbed.example/sim/postgres"
 )

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

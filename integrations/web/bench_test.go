@@ -26,7 +26,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/dev/plainpostgres"
-	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/realcode/child"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

@@ -1,6 +1,6 @@
 package crdt
 
-import "seedbed.example/internal/record/sketch"
+import "seedbed.example/internal/plugin/record/sketch"
 
 // sketch shows the replica's value of each object of the document.
 func (r *Replica) sketch(s *sketch.Sketch) {

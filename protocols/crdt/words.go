@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // objects are the names of the objects of a document, in the order in which people see them.

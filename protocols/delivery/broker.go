@@ -1,7 +1,7 @@
 package delivery
 
 import (
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"
 )

@@ -3,7 +3,7 @@ package delivery
 import (
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // A Record is a record to be written to a partition of a topic.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

@@ -3,7 +3,7 @@ package delivery
 import (
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/internal/stable"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the partition of the last record, how far the first group has come in it, and the record's producer.

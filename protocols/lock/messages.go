@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

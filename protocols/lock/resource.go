@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"

@@ -6,8 +6,8 @@ import (
 	"maps"
 	"slices"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the lock of the last request: its holder, its token and its lease.

@@ -3,7 +3,7 @@ package lock
 import (
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/values"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

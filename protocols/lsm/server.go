@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

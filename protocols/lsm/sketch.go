@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the memtable, how much of the log is synced, and the tables.

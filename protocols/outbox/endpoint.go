@@ -3,7 +3,7 @@ package outbox
 import (
 	"cmp"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

@@ -3,8 +3,8 @@ package outbox
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // The notes of a database say in recorded runs what its rules have decided.

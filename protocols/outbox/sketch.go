@@ -2,8 +2,8 @@ package outbox
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch describes the broker for the picture of the cluster.

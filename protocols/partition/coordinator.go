@@ -3,7 +3,7 @@ package partition
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/protocols/rpc"

@@ -1,8 +1,8 @@
 package partition
 
 import (
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.

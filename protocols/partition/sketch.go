@@ -2,8 +2,8 @@ package partition
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the values that the server owns, those of which it only has a copy, and the shard that it gives away.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/internal/batch"
 	"seedbed.example/protocols/internal/stable"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.

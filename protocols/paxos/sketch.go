@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the server as acceptor, proposer and learner of the decree of its last message.

@@ -6,7 +6,7 @@ import (
 	"math"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/internal/batch"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/tally"

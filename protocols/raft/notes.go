@@ -3,7 +3,7 @@ package raft
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

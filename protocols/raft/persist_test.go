@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/protocoltest"
-	"seedbed.example/internal/engine"
 	"seedbed.example/protocols/replog"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim/choice"

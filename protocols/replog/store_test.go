@@ -9,8 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/dev/protocoltest"
-	"seedbed.example/internal/simdisk"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/wal"
 	"seedbed.example/sim/choice"

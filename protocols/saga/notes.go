@@ -1,6 +1,6 @@
 package saga
 
-import "seedbed.example/internal/narrate"
+import "seedbed.example/internal/plugin/narrate"
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.
 

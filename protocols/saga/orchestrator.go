@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/backoff"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/protocols/rpc"

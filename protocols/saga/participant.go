@@ -3,7 +3,7 @@ package saga
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the order that the orchestrator executes, or else the last one, and its steps as far as it knows.

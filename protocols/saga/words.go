@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/protocols/outbox"
 )
 

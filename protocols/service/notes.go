@@ -1,7 +1,7 @@
 package service
 
 import (
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

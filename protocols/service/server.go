@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

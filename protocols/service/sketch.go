@@ -1,8 +1,8 @@
 package service
 
 import (
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch describes the server for the picture of the cluster: its load, and what comes of its work.

@@ -1,7 +1,7 @@
 package transaction
 
 import (
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/encoding"
 	"seedbed.example/protocols/internal/stable"
 	"seedbed.example/sim"

@@ -1,8 +1,8 @@
 package transaction
 
 import (
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim/history"
 )
 

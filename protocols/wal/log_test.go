@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )

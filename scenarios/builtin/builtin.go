@@ -1,7 +1,7 @@
 package builtin
 
 import (
-	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/scenarios"
 )
 

@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strconv"
 
-	"seedbed.example/internal/record/sketch"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/record/sketch"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // Batch returns the names of the three things that [Service.Batch] creates. Name is then that of the batch.

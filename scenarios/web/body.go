@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim"
 )
 

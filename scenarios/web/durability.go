@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // lasts reports whether the last acknowledged change of a thing has lasted, or need not.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/guest/sabotage"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/sabotage"
 )
 
 // An ending is that of a server, as it counts for the promise of the service.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sync"
 
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // repeatCreation sends a creation more than once. Its thing is never deleted, since a repetition that is delayed could

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // In a run with [faults.LongValues], names are padded. If the service limits their length, each operation creates

@@ -6,8 +6,8 @@ import (
 	"net"
 	"net/http"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

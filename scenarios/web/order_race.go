@@ -2,7 +2,7 @@
 
 package web
 
-import "seedbed.example/internal/guest/machine"
+import "seedbed.example/internal/realcode/machine"
 
 // order is called before and after a request is recorded. Goroutines of a machine run one at a time, but the race detector
 // knows that only of their system calls, which change the world too.

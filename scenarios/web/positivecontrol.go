@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 )
 
 // replay makes the client's steps of the original run, in its positive control. Clients take turns, and repeat no

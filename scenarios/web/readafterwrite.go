@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // readAtOnce looks for a thing whose creation has just been acknowledged, if the service promises that. An error is no

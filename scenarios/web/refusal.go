@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // refuses reports whether the answer to a change promises that it has had no effect.

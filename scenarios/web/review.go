@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 )
 
 // The checks interpret a service of which they know only a few requests. So a run that they fail is reviewed with two more:

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

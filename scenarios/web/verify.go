@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A verifier makes the checks of a [Service] after the faults have ended. Each check is one operation, however often it

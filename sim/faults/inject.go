@@ -1,7 +1,7 @@
 package faults
 
 import (
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

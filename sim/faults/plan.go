@@ -3,7 +3,7 @@ package faults
 import (
 	"io"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 )
 
 // A Plan is a schedule of faults.

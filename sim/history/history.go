@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/core/checklog"
 )
 
 // A History is a list of operations in the order of their calls. The zero value

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"seedbed.example/internal/checklog"
+	"seedbed.example/internal/core/checklog"
 )
 
 // SetChecks says where checks are noted from now on. With nil they are not.

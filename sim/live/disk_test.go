@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )

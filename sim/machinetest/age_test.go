@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

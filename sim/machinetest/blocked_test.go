@@ -11,10 +11,10 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

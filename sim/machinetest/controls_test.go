@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

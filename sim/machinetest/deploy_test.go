@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/pipeline/shrinker"
+	"seedbed.example/internal/realcode/child"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

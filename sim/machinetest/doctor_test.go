@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/scenarios/web"
 )
 

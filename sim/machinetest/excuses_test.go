@@ -15,7 +15,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

@@ -16,9 +16,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

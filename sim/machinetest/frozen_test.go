@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim/choice"

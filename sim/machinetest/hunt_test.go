@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

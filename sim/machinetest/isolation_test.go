@@ -20,7 +20,7 @@ import (
 	"time"
 	"unsafe"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -12,9 +12,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"

@@ -5,7 +5,7 @@ package machinetest
 import (
 	"testing"
 
-	"seedbed.example/internal/pipeline/executor"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/sim"
 )
 

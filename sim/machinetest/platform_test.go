@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/toolchain/origin"
+	"seedbed.example/internal/base/origin"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

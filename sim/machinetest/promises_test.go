@@ -15,9 +15,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios/web"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

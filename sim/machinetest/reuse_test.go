@@ -16,13 +16,13 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -10,9 +10,9 @@ import (
 	"testing/fstest"
 	"time"
 
-	"seedbed.example/internal/guest/sabotage"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 func TestDefaultSearchFindsWhatTimedFaultsMiss(t *testing.T) {

@@ -24,8 +24,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"

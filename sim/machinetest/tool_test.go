@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/guest/child"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -17,10 +17,10 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/clock"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

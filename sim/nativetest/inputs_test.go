@@ -7,9 +7,9 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

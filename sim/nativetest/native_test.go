@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 )
 
 // deliver sends the client what its backend has answered, as a server that no other run has used would have put it.

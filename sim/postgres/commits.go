@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgserver"
 )
 
 // commit lets a backend go on that has waited for the disk, unless a fault comes first.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 )
 
 // bufferSize is how much the relay keeps for each direction of a connection, besides the buffers of TCP.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 )
 
 // A log is the state of the write-ahead log: which commits were acknowledged, and are not on the disk.

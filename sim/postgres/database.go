@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/sim"
 )
 

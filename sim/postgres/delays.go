@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/realcode/pgserver"
 )
 
 // chooseHolds says where a request may be slow.

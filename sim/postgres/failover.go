@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
+	"seedbed.example/internal/realcode/tcp"
 )
 
 // One node plays both servers of a failover, and the address that a client has dialed says which of them it reaches.

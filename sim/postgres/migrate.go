@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"sync"
 
-	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/sim"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
+	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim"
 )
 

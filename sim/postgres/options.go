@@ -15,8 +15,8 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/toolchain/testinputs"
+	"seedbed.example/internal/base/testinputs"
+	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/sim"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 )
 
 // Query runs one statement for a check, and returns its rows as psql prints them. NULL is "". Arguments are sent as

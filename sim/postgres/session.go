@@ -6,10 +6,10 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
+	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim"
 )
 

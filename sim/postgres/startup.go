@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 
-	"seedbed.example/internal/guest/pgserver"
-	"seedbed.example/internal/guest/pgwire"
+	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/realcode/pgwire"
 )
 
 // begin handles a message of a connection that has no backend yet, and reports whether there was one. The relay checks

@@ -22,8 +22,8 @@ import (
 	"strings"
 	"testing/fstest"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"time"
 
-	"seedbed.example/internal/choicelog"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/choicelog"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/sim"
 )

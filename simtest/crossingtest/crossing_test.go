@@ -19,7 +19,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 )
 

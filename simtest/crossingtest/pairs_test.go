@@ -5,7 +5,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

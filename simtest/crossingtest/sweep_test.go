@@ -8,9 +8,9 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // A change gives the seeds other runs, so only a bug that is found easily must be found after each change too.

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -12,8 +12,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

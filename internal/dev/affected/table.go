@@ -39,8 +39,8 @@ const (
 	tool    = "cmd/simtest"
 	repros  = "internal/search/explore/testdata"
 	frozen  = "testdata/release*"
-	kernel  = "internal/guest/linux"
-	overlay = "internal/guest/overlay"
+	kernel  = "internal/realcode/linux"
+	overlay = "internal/realcode/overlay"
 )
 
 // usesTheTagSlow matches tests and scripts that do more with that tag.
@@ -52,11 +52,11 @@ func allSteps() ([]step, error) {
 	steps := []step{
 		{name: "outside", files: []string{
 			"internal/dev/outside", "docs/guides", "docs/course", "examples", tool,
-			"internal/guest/gobuild", "internal/guest/machine/restart*", "internal/guest/child/build*",
+			"internal/realcode/gobuild", "internal/realcode/machine/restart*", "internal/realcode/child/build*",
 		}},
 		{name: "sweeps", text: usesTheTagSlow, files: []string{
 			"internal/dev/slow", "examples/flaws", "protocols", "checkers", "models",
-			"scenarios/builtin", "internal/bundled", "internal/faults", "internal/pipeline/*shrinker", "fleet/programs_test.go",
+			"scenarios/builtin", "internal/teach/bundled", "internal/run/faults", "internal/search/*shrinker", "fleet/programs_test.go",
 		}},
 		{name: "release", files: []string{"internal/dev/release", "scripts/release", "LICENSE", "internal/teach/archive", "internal/teach/source"}},
 		{name: "race", files: append(slices.Clip(withExamples), "fleet")},
@@ -64,51 +64,52 @@ func allSteps() ([]step, error) {
 		{name: "mutations", files: []string{"internal/dev/mutations"}},
 		{name: "course", files: []string{"internal/teach/course"}},
 		{name: "race-long", files: []string{
-			"internal/pipeline/executor", "internal/search/schedules", "internal/search/testrun", "internal/guest/pgserver",
+			"internal/search/executor", "internal/gotest/schedules", "internal/gotest/testrun", "internal/realcode/pgserver",
 			"sim/postgres", "fleet",
 		}},
 		{name: "lint", files: []string{".ci/lint", "integrations", "examples/etcd", "examples/postgres", "examples/redis", "examples/service", "examples/standins"}},
 		{name: "arm64", files: []string{
-			".ci/arm64", ".ci/debian13", overlay, kernel + "/*_arm64*", "internal/guest/machine", "internal/toolchain/origin",
-			"internal/guest/pgserver/shim",
+			".ci/arm64", ".ci/debian13", overlay, kernel + "/*_arm64*", "internal/realcode/machine", "internal/base/origin",
+			"internal/realcode/pgserver/shim",
 		}},
-		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/guest/pg*"}},
+		{name: "postgres-long", files: []string{"integrations/postgres", "examples/postgres", "sim/postgres", "internal/realcode/pg*"}},
 		{name: "postgres", builds: true, files: []string{"integrations/postgres", "examples/postgres"}},
 		{name: "toolchains", builds: true, files: []string{
-			".ci/toolchains", "cli/testdata/building", "internal/guest", "internal/search/schedules", "internal/search/vet",
+			".ci/toolchains", "cli/testdata/building", "internal/realcode", "internal/gotest/schedules", "internal/search/vet",
 			"sim/machinetest", "sim/nativetest", "simtest", "internal/dev/gotests",
 		}},
 		{name: "compatibility", files: []string{
 			".ci/compatibility", frozen, "internal/dev/compatibility", "internal/dev/signatures",
-			"internal/pipeline/store", "internal/pipeline/replayer", "internal/search/schedules", "internal/teach/course",
+			"internal/search/store", "internal/search/replayer", "internal/gotest/schedules", "internal/teach/course",
 			"internal/teach/maelstrom",
 		}},
 		{name: "determinism", builds: true, files: []string{".ci/determinism", ".ci/scenarios", repros}},
 		{name: "rename", files: []string{"internal/dev/release", "scripts/rename-module", "internal/base/module"}},
 		{name: "platforms", builds: true, files: []string{
-			"internal/report/explain", "sim/machinetest", overlay, "internal/search/schedules/testdata",
+			"internal/report/explain", "sim/machinetest", overlay, "internal/gotest/schedules/testdata",
 		}},
 		{name: "windows", files: []string{
-			".ci/windows", ".gitattributes", "internal/command", "*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
+			".ci/windows", ".gitattributes", "internal/report/terminal", "internal/search/printer",
+			"*/*/*/*_other.go", "internal/base/shell", "internal/base/filename",
 			"examples/raft", "examples/register",
 		}},
 		{name: "containers", files: []string{
-			".ci/containers", "README.md", "internal/guest/container", "internal/guest/releases", tool, "examples/logstore",
+			".ci/containers", "README.md", "internal/realcode/container", "internal/realcode/releases", tool, "examples/logstore",
 		}},
 		{name: "manual", builds: true, files: []string{
 			"internal/dev/outside", "examples", "README.md", "docs", frozen, "internal/teach/maelstrom",
 		}},
 		{name: "browser", builds: true, files: []string{"internal/dev/browser", repros, frozen, "docs/course", "examples/flaws"}},
-		{name: "hunts", builds: true, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/bundled/testdata"}},
+		{name: "hunts", builds: true, files: []string{".ci/hunts", ".ci/any", ".ci/scenarios", "internal/teach/bundled/testdata"}},
 		{name: "fuzz", files: []string{".ci/fuzz"}, random: true},
 		{name: "redis", builds: true, files: []string{"examples/redis", "integrations/native"}},
 		{name: "fleet", builds: true, files: []string{"fleet", frozen, "sim/machinetest/testdata"}},
-		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "internal/tcp"}},
+		{name: "linux", files: []string{"internal/dev/linux", kernel, overlay, "internal/realcode/tcp"}},
 		{name: "namespaces", files: []string{"fleet"}},
 		{name: "benchmarks", files: withExamples},
 		{name: "modules", builds: true, files: []string{".ci/modules", "examples", "integrations", "fleet", "internal/dev"}},
 		{name: "known", builds: true, files: []string{"integrations"}},
-		{name: "ext4", files: []string{kernel, "storage", "internal/simdisk"}},
+		{name: "ext4", files: []string{kernel, "storage", "internal/core/simdisk"}},
 		{name: "findings", files: []string{"integrations/stores"}},
 		{name: "readers", builds: true, files: []string{"internal/dev/readers"}},
 		// It takes a second, and looks for the benchmarks, files and pages that its tables name.

@@ -75,16 +75,16 @@ func TestNoChangeSelectsAStepWithNewSeeds(t *testing.T) {
 func TestCodeThatTheGateDoesNotRunSelectsItsStep(t *testing.T) {
 	steps, _ := readRepository(t)
 	for file, want := range map[string]string{
-		"internal/guest/pgwire/new.go":    "postgres",
-		"internal/pipeline/store/new.go":  "fleet",
-		"internal/report/page/new.js":     "browser",
-		"internal/guest/overlay/edits.go": "toolchains",
-		"sim/redis/new.go":                "redis",
-		"simtest/paste_test.go":           "sweeps",
-		"cli/testdata/long/compare.txt":   "sweeps",
-		"integrations/etcd/bench_test.go": "figures",
-		"docs/guides/protocol.md":         "manual",
-		"README.md":                       "containers",
+		"internal/realcode/pgwire/new.go":    "postgres",
+		"internal/search/store/new.go":       "fleet",
+		"internal/report/page/new.js":        "browser",
+		"internal/realcode/overlay/edits.go": "toolchains",
+		"sim/redis/new.go":                   "redis",
+		"simtest/paste_test.go":              "sweeps",
+		"cli/testdata/long/compare.txt":      "sweeps",
+		"integrations/etcd/bench_test.go":    "figures",
+		"docs/guides/protocol.md":            "manual",
+		"README.md":                          "containers",
 	} {
 		chosen := choose(steps, []string{file})
 		selected := slices.ContainsFunc(chosen, func(c choice) bool { return c.step == want })

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/triage"
 	pages "seedbed.example/internal/report/page"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -10,12 +10,12 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

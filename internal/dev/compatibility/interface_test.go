@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // The names are what users write after commands and flags, and in plans.

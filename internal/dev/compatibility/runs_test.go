@@ -14,7 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	seedbedmodule "seedbed.example/internal/base/module"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim"
 )
 

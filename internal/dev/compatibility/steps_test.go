@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // withOnlyItsList returns a repro whose first run has no faults. If its failure needs one, only the list can show it.

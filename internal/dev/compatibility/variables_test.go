@@ -87,7 +87,7 @@ func TestVariablesRemain(t *testing.T) {
 		}
 	}
 	names = append(names, "SEEDBED_DEBUG", "SEEDBED_SCHEDULE", "SEEDBED_POSTGRES", "SEEDBED_REDIS")
-	// This one has an effect only on builds for arm64, which internal/guest/overlay tests.
+	// This one has an effect only on builds for arm64, which internal/realcode/overlay tests.
 	if out := test(0, "SEEDBED_LIKE_AMD64=0"); strings.Contains(out, "SEEDBED_LIKE_AMD64") {
 		t.Errorf("SEEDBED_LIKE_AMD64 is not accepted:\n%s", out)
 	}

@@ -61,8 +61,8 @@ func besideGoTest(what, benchmark string) figure {
 var engine = benchmarkTable{
 	header: []string{"operation", "Seedbed", "a bare loop", "ratio"},
 	runs: []benchmarkRun{
-		{dir: "internal/engine", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
-		{dir: "internal/simdisk", pattern: "^BenchmarkDiskWriteSync(Floor)?$", length: "500ms"},
+		{dir: "internal/core/engine", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
+		{dir: "internal/core/simdisk", pattern: "^BenchmarkDiskWriteSync(Floor)?$", length: "500ms"},
 		{dir: "protocols/raft", pattern: "^BenchmarkHundredCommitsPerSecond$", length: "500ms"},
 		{dir: "internal/dev/floors", pattern: "^BenchmarkEtcdHundredCommitsPerSecond$", length: "500ms"},
 	},
@@ -113,7 +113,7 @@ var services = benchmarkTable{
 
 var seedCost = benchmarkTable{
 	header: []string{"test", "a seed", "`go test`", "ratio"},
-	runs:   []benchmarkRun{{dir: "internal/search/schedules", pattern: "^BenchmarkSeed$", length: "1x"}},
+	runs:   []benchmarkRun{{dir: "internal/gotest/schedules", pattern: "^BenchmarkSeed$", length: "1x"}},
 	figures: []figure{
 		besideGoTest("a pool of workers with unbuffered channels", "Seed/Pool"),
 		besideGoTest("a map behind a mutex", "Seed/Cache"),

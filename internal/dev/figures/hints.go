@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"

@@ -3,9 +3,9 @@ package main
 import (
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/dustin/go-humanize"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/search/zoo"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
+	"seedbed.example/internal/teach/zoo"
 	"seedbed.example/protocols/mistake"
 )
 

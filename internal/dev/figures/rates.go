@@ -7,7 +7,7 @@ import (
 	"os"
 	"slices"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/mistake"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A sample counts the runs of consecutive seeds.

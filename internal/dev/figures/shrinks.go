@@ -10,11 +10,11 @@ import (
 
 	"golang.org/x/exp/stats"
 
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/protocols/mistake"
 )
 

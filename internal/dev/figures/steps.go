@@ -11,13 +11,13 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/scenarios"
 )

@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/protocols/mistake"
 )

@@ -11,11 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/realcode/overlay"
 )
 
 // testdata has the packages of docs/measurements/gotests.md.
-const testdata = "./internal/search/schedules/testdata/"
+const testdata = "./internal/gotest/schedules/testdata/"
 
 // A testBinary says how to compile the tests of a package.
 type testBinary struct {

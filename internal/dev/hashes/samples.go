@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A sample is a fixed set of runs.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/guest/overlay"
+	"seedbed.example/internal/realcode/overlay"
 )
 
 var standardPackages = []string{"os", "io/fs", "path/filepath", "net", "net/http"}

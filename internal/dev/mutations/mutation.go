@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A mutation replaces a text that occurs once in a file.

@@ -1,14 +1,14 @@
 package main
 
 const (
-	bundled  = "internal/bundled"
+	bundled  = "internal/teach/bundled"
 	compare  = "internal/teach/compare"
 	explore  = "internal/search/explore"
-	executor = "internal/pipeline/executor"
-	judge    = "internal/pipeline/judge"
-	replayer = "internal/pipeline/replayer"
-	runner   = "internal/runner"
-	shrinker = "internal/pipeline/shrinker"
+	executor = "internal/search/executor"
+	judge    = "internal/search/judge"
+	replayer = "internal/search/replayer"
+	runner   = "internal/run/runner"
+	shrinker = "internal/search/shrinker"
 	machines = "sim/machinetest"
 )
 
@@ -16,39 +16,39 @@ const (
 // sweeps over seeds long enough.
 var table = []mutation{
 	{
-		"strikes-beyond-max-down", "internal/faults/strikes.go",
+		"strikes-beyond-max-down", "internal/run/faults/strikes.go",
 		`if r.MaxDown == 0 {`, `if r.MaxDown >= 0 {`,
 		[]tests{{runner, "EveryLimit"}},
 	},
 	{
-		"delays-beyond-max-delay", "internal/simnet/delivery.go",
+		"delays-beyond-max-delay", "internal/core/simnet/delivery.go",
 		`now+n.longestDelay,`, `now+2*n.longestDelay,`,
 		[]tests{{runner, "EveryLimit"}},
 	},
 	{
-		"cut-keeps-its-length", "internal/faults/strikes.go",
+		"cut-keeps-its-length", "internal/run/faults/strikes.go",
 		`latest.For = until - latest.At`, ``,
 		[]tests{{runner, "StrikesGive"}},
 	},
 	{
-		"reactions-stay", "internal/pipeline/shrinker/shrink.go",
+		"reactions-stay", "internal/search/shrinker/shrink.go",
 		`sh.replaceReactions()`, ``,
 		[]tests{{explore, "DeepFlaws"}},
 	},
 	{
-		"mapped-pages-in-order", "internal/simdisk/crash.go",
+		"mapped-pages-in-order", "internal/core/simdisk/crash.go",
 		"conditions.Reorder || w.mapped:", "conditions.Reorder:",
-		[]tests{{"internal/simdisk", ""}, {"internal/guest/linux", ""}},
+		[]tests{{"internal/core/simdisk", ""}, {"internal/realcode/linux", ""}},
 	},
 	{
-		"ring-leaves-three-up", "internal/faults/limits.go",
+		"ring-leaves-three-up", "internal/run/faults/limits.go",
 		"f.Nodes[min(2, len(f.Nodes)):]", "f.Nodes[min(3, len(f.Nodes)):]",
-		[]tests{{"internal/faults", "AtMostMaxDown"}},
+		[]tests{{"internal/run/faults", "AtMostMaxDown"}},
 	},
 	{
-		"delay-limit-stays", "internal/faults/inject.go",
+		"delay-limit-stays", "internal/run/faults/inject.go",
 		"\tin.world.EndDelays(0)\n", "",
-		[]tests{{"internal/faults", "Heal"}, {bundled, "ClustersRecover"}},
+		[]tests{{"internal/run/faults", "Heal"}, {bundled, "ClustersRecover"}},
 	},
 	{
 		"session-link-too-late", "checkers/sessions.go",
@@ -87,12 +87,12 @@ var table = []mutation{
 		[]tests{{"protocols/transaction", ""}, {bundled, "CorrectProtocolsHold/^transaction"}},
 	},
 	{
-		"fixed-without-failure", "internal/pipeline/replayer/replay.go",
+		"fixed-without-failure", "internal/search/replayer/replay.go",
 		"checkers.Holds && !r.SameViolation }", "checkers.Holds }",
 		[]tests{{explore, "Fixed"}},
 	},
 	{
-		"versions-without-machines", "internal/pipeline/replayer/replay.go",
+		"versions-without-machines", "internal/search/replayer/replay.go",
 		`OtherVersions: now.Modules != "" && (`, "OtherVersions: (",
 		[]tests{{explore, "Fixed|Versions|Replay"}, {"cli", "TestReplay"}},
 	},
@@ -133,42 +133,42 @@ var table = []mutation{
 		[]tests{{"cli", "^TestLongScripts$/^resume$"}},
 	},
 	{
-		"unknown-hides-failure", "internal/search/testrun/package.go",
+		"unknown-hides-failure", "internal/gotest/testrun/package.go",
 		"Unknown, Error, Violated}", "Violated, Unknown, Error}",
 		[]tests{{"internal/dev/gotests", "^TestScripts$/^searchverdicts$"}},
 	},
 	{
-		"new-event-overtakes", "internal/engine/queue.go",
+		"new-event-overtakes", "internal/core/engine/queue.go",
 		"e.at < heap[least].at", "e.at <= heap[least].at",
-		[]tests{{"internal/engine", "ReplaceAndDiscard"}},
+		[]tests{{"internal/core/engine", "ReplaceAndDiscard"}},
 	},
 	{
-		"timer-outlives-crash", "internal/engine/timer.go",
+		"timer-outlives-crash", "internal/core/engine/timer.go",
 		"t.armed && t.incarnation == t.actor.incarnation", "t.armed",
 		[]tests{{"sim", "CrashLosesMemoryAndTimers"}},
 	},
 	{
-		"kill-keeps-restart", "internal/engine/kill.go",
+		"kill-keeps-restart", "internal/core/engine/kill.go",
 		"\t\ta.incarnation++\n", "",
 		[]tests{{"sim", ""}},
 	},
 	{
-		"fsync-error-repeats", "internal/guest/linux/sync.go",
+		"fsync-error-repeats", "internal/realcode/linux/sync.go",
 		"\tf.failures = failures\n", "",
-		[]tests{{"internal/guest/linux", ""}},
+		[]tests{{"internal/realcode/linux", ""}},
 	},
 	{
-		"invariant-is-excused", "internal/guest/assertion/assertion.go",
+		"invariant-is-excused", "internal/realcode/assertion/assertion.go",
 		"len(words) == 0 || a.Kind != Unreachable", "len(words) == 0",
-		[]tests{{"internal/guest/assertion", ""}},
+		[]tests{{"internal/realcode/assertion", ""}},
 	},
 	{
-		"machine-sees-old-test", "internal/guest/machine/snapshot.go",
+		"machine-sees-old-test", "internal/realcode/machine/snapshot.go",
 		"\t\t\tp.moved = p.pointers\n", "",
 		[]tests{{machines, "Copies|Variables"}},
 	},
 	{
-		"program-keeps-variables", "internal/guest/child/variables.go",
+		"program-keeps-variables", "internal/realcode/child/variables.go",
 		`{".noptrdata", ".data",`, `{".data",`,
 		[]tests{{machines, "EachStartOfABinary|ReusedProcesses"}},
 	},
@@ -254,57 +254,57 @@ var table = []mutation{
 		[]tests{{machines, "RefusalOfARequest"}},
 	},
 	{
-		"not-modified-has-body", "internal/guest/requests/http1.go",
+		"not-modified-has-body", "internal/realcode/requests/http1.go",
 		" || status == 304", "",
-		[]tests{{"internal/guest/requests", ""}},
+		[]tests{{"internal/realcode/requests", ""}},
 	},
 	{
-		"list-loses-without-loss", "internal/conduct/holding.go",
+		"list-loses-without-loss", "internal/plugin/conduct/holding.go",
 		"in.optional = c.free.Loss", "in.optional = true",
 		[]tests{{runner, "EveryList"}},
 	},
 	{
-		"message-overtakes-due-timer", "internal/conduct/backlog.go",
+		"message-overtakes-due-timer", "internal/plugin/conduct/backlog.go",
 		", urgent.latest < max(in.earliest, b.arrived):", ":",
 		[]tests{{runner, "EveryList"}},
 	},
 	{
-		"list-ignores-max-down", "internal/conduct/stepcrash.go",
+		"list-ignores-max-down", "internal/plugin/conduct/stepcrash.go",
 		"c.mayBeDown(down)", "c.mayBeDown(down[:1])",
 		[]tests{{runner, "EveryList"}},
 	},
 	{
-		"other-violation-holds", "internal/pipeline/replayer/guess.go",
+		"other-violation-holds", "internal/search/replayer/guess.go",
 		`if s.Mistake != "" { // the file`, `if s.Mistake == "" { // the file`,
 		[]tests{{replayer, "AnyViolation"}},
 	},
 	{
-		"saved-faults-stay", "internal/pipeline/replayer/setup.go",
+		"saved-faults-stay", "internal/search/replayer/setup.go",
 		`if how.HasPlan {`, `if !how.HasPlan {`,
 		[]tests{{replayer, "RuledOut"}},
 	},
 	{
-		"guess-delays-a-message", "internal/conduct/guess.go",
+		"guess-delays-a-message", "internal/plugin/conduct/guess.go",
 		` || b.isOverdue(in)`, ``,
 		[]tests{{runner, "NoGuessHas"}},
 	},
 	{
-		"uninjected-fault-covered", "internal/pipeline/replayer/search.go",
+		"uninjected-fault-covered", "internal/search/replayer/search.go",
 		`return lacksNames(e) && !s.survey`, `return false && !s.survey`,
 		[]tests{{replayer, "NoRunInjects"}},
 	},
 	{
-		"unrepeated-run-is-fixed", "internal/pipeline/replayer/renew.go",
+		"unrepeated-run-is-fixed", "internal/search/replayer/renew.go",
 		`if result.Verdict != checkers.Violated {`, `if result.Verdict == checkers.Unknown {`,
 		[]tests{{replayer, "FailsOnlyOnce"}},
 	},
 	{
-		"list-violation-dropped", "internal/pipeline/replayer/steps.go",
+		"list-violation-dropped", "internal/search/replayer/steps.go",
 		`case replay.SameViolation, planned.held():`, `case replay.SameViolation:`,
 		[]tests{{replayer, "ListWithAnother"}},
 	},
 	{
-		"list-fails-without-bug", "internal/pipeline/replayer/steps.go",
+		"list-fails-without-bug", "internal/search/replayer/steps.go",
 		`case listed.Verdict == checkers.Violated:`, `case listed.Verdict == checkers.Unknown:`,
 		[]tests{{replayer, "WithoutTheInjectedBug"}},
 	},
@@ -314,34 +314,34 @@ var table = []mutation{
 		[]tests{{runner, "ListPausesNoClient"}},
 	},
 	{
-		"client-pause-too-long", "internal/faults/limits.go",
+		"client-pause-too-long", "internal/run/faults/limits.go",
 		`case ClientPause, Stall:`, `case Stall:`,
-		[]tests{{"internal/faults", "PauseOfAClient"}},
+		[]tests{{"internal/run/faults", "PauseOfAClient"}},
 	},
 	{
-		"passing-list-kept", "internal/pipeline/stepshrinker/shrink.go",
+		"passing-list-kept", "internal/search/stepshrinker/shrink.go",
 		`if err == nil && s.Fails(result) {`, `if err == nil {`,
-		[]tests{{"internal/pipeline/stepshrinker", "OnlyAsATrial"}},
+		[]tests{{"internal/search/stepshrinker", "OnlyAsATrial"}},
 	},
 	{
-		"list-has-other-symptom", "internal/pipeline/shrinker/steps.go",
+		"list-has-other-symptom", "internal/search/shrinker/steps.go",
 		`s.KeepSymptom = true`, `s.KeepSymptom = false`,
-		[]tests{{"internal/pipeline/stepshrinker", "KeepsTheSymptom"}},
+		[]tests{{"internal/search/stepshrinker", "KeepsTheSymptom"}},
 	},
 	{
-		"secrets-are-saved", "internal/pipeline/store/secrets.go",
+		"secrets-are-saved", "internal/search/store/secrets.go",
 		`redact.Text(v.Kind), redact.Text(v.Message)`, `redact.Text(v.Kind), v.Message`,
-		[]tests{{"internal/pipeline/store", "NoSecrets"}},
+		[]tests{{"internal/search/store", "NoSecrets"}},
 	},
 	{
-		"shrinking-equals-ids", "internal/pipeline/shrinker/minimize.go",
+		"shrinking-equals-ids", "internal/search/shrinker/minimize.go",
 		`return choice.Calm(sh.best.Seed).Mode()`, `return choice.Mode{Benign: true}`,
-		[]tests{{"internal/pipeline/stepshrinker", "NeverMakesIDsEqual"}},
+		[]tests{{"internal/search/stepshrinker", "NeverMakesIDsEqual"}},
 	},
 	{
-		"list-has-more-effects", "internal/pipeline/stepshrinker/effects.go",
+		"list-has-more-effects", "internal/search/stepshrinker/effects.go",
 		`if !present {`, `if !present && false {`,
-		[]tests{{"internal/pipeline/stepshrinker", "OnlyTheEffectsOfItsPlan"}},
+		[]tests{{"internal/search/stepshrinker", "OnlyTheEffectsOfItsPlan"}},
 	},
 	{
 		"skipped-steps-pass", "simtest/replay.go",
@@ -354,17 +354,17 @@ var table = []mutation{
 		[]tests{{"simtest", "Scripts/replay"}},
 	},
 	{
-		"drop-without-loss", "internal/conduct/conductor.go",
+		"drop-without-loss", "internal/plugin/conduct/conductor.go",
 		` || in.local() || !c.allowed.Loss {`, ` || in.local() {`,
-		[]tests{{"internal/teach/whatif", "SetupForbids"}},
+		[]tests{{"internal/search/whatif", "SetupForbids"}},
 	},
 	{
-		"script-skips-a-step", "internal/conduct/script.go",
+		"script-skips-a-step", "internal/plugin/conduct/script.go",
 		`if !s.c.log.outline.MayRefuse {`, `if false {`,
 		[]tests{{"simtest", "CannotBeTaken"}},
 	},
 	{
-		"prelude-follows-the-seed", "internal/conduct/prelude.go",
+		"prelude-follows-the-seed", "internal/plugin/conduct/prelude.go",
 		`l.base = choice.Calm(0)`, `l.base = choice.Calm(0); defer w.SetChoices(w.Choices())`,
 		[]tests{{"simtest", "EndOfAScript"}},
 	},

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"testing"
 
-	"seedbed.example/internal/guest/pgserver"
+	"seedbed.example/internal/realcode/pgserver"
 )
 
 // A Server is one that is stopped and removed when its test ends.

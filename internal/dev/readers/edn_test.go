@@ -11,7 +11,7 @@ import (
 
 	"olympos.io/encoding/edn"
 
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -12,9 +12,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

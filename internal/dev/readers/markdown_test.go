@@ -14,10 +14,10 @@ import (
 	renderer "github.com/yuin/goldmark/renderer/html"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 )

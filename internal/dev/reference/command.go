@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"seedbed.example/cli"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/scenarios/builtin"
 )
 

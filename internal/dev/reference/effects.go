@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 )
 
 // effectsOfFaults returns the table of the other kinds that an entry of Setup.Without excludes.

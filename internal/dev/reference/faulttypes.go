@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 )
 
 // faultTypesFile declares the public names of the structs of package faults. They are aliases, of which go doc shows no
@@ -22,7 +22,7 @@ var ofTheSearch = []string{"react", "hold", "outage", "cue", "steady", "longvalu
 
 // faultTypes returns the text of that file.
 func (s *source) faultTypes() (string, error) {
-	inner := s.packages["internal/faults"]
+	inner := s.packages["internal/run/faults"]
 	names := []string{"Entry", "Shape", "Kind"}
 	for _, kind := range faults.Kinds() {
 		if !slices.Contains(ofTheSearch, kind.ID) {

@@ -139,7 +139,7 @@ func (c *schema) link(t *types.Named) string {
 	if p == "engine" { // users know its types from its face
 		p = "sim"
 	}
-	if p != "cli" && !strings.Contains(t.Obj().Pkg().Path(), "/pipeline/") {
+	if p != "cli" && !strings.Contains(t.Obj().Pkg().Path(), "/search/") {
 		name = p + " " + name
 	} else if t.Obj().Name() == "finding" { // findingObject is that of a fleet
 		name = "vet finding"

@@ -11,9 +11,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/historyfile"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/histories/historyfile"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/search/store"
 )
 
 func TestMain(m *testing.M) {

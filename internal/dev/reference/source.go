@@ -23,10 +23,10 @@ func loadSource() (*source, error) {
 	const mode = packages.NeedName | packages.NeedModule | packages.NeedTypes | packages.NeedSyntax |
 		packages.NeedTypesInfo | packages.NeedImports | packages.NeedDeps
 	loaded, err := packages.Load(&packages.Config{Mode: mode}, "./cli", "./simtest", "./checkers/...", "./clock",
-		"./models", "./internal/engine", "./internal/runner", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
-		"./internal/faults", "./internal/watch/...", "./internal/record/...", "./internal/conduct/...", "./internal/guest/sabotage",
-		"./internal/historyfile", "./internal/base/...", "./internal/toolchain/...",
-		"./internal/report/...", "./internal/pipeline/...", "./internal/search/...")
+		"./models", "./internal/core/engine", "./internal/run/runner", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
+		"./internal/run/faults", "./internal/plugin/watch/...", "./internal/plugin/record/...", "./internal/plugin/conduct/...", "./internal/run/sabotage",
+		"./internal/histories/historyfile", "./internal/base/...",
+		"./internal/report/...", "./internal/search/...", "./internal/gotest/...", "./internal/histories/historycheck")
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (s *source) variables() (string, error) {
 func (s *source) histories() (string, error) {
 	var b strings.Builder
 	for _, heading := range []string{"JSON lines", "Jepsen and Porcupine"} {
-		text, err := s.section("internal/historyfile", heading)
+		text, err := s.section("internal/histories/historyfile", heading)
 		if err != nil {
 			return "", err
 		}

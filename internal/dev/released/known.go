@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

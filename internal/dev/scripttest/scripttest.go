@@ -18,8 +18,8 @@ import (
 	"github.com/rogpeppe/go-internal/gotooltest"
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // Run runs scripts, with further variables of the form NAME=VALUE. TestMain must have given the command "seedbed" to

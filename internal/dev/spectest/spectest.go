@@ -8,9 +8,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/runspec"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

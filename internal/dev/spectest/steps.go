@@ -3,9 +3,9 @@ package spectest
 import (
 	"slices"
 
-	"seedbed.example/internal/conduct"
-	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/plugin/conduct"
+	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/choice"
 )
 

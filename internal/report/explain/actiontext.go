@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/simnet"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/simnet"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

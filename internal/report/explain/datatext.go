@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/report/selection"
 )
 

@@ -12,11 +12,11 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 

@@ -2,7 +2,7 @@ package explain
 
 import (
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

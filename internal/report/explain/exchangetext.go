@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

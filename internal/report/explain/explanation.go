@@ -3,7 +3,7 @@ package explain
 import (
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // An Explanation describes how a run came to its violation.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 )
 

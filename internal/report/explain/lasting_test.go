@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

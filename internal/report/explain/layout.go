@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // The text of a line begins in the column after margin. Lists of fields are wrapped after listWidth characters.

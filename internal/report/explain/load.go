@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim"
 )
 

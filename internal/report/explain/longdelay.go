@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A Neighbor is a recorded run that differs from a failing one in a single effect, such as one crash or one lost

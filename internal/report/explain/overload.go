@@ -11,9 +11,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/plugin/watch/figures"
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/watch/figures"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

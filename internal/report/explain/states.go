@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

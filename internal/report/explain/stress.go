@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 )
 
 // stress returns a sentence for each kind of stress that the failure has, and that a correct system may not be made for. It

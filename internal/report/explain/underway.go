@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

@@ -9,9 +9,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"seedbed.example/internal/faults"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"strings"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/internal/report/export"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

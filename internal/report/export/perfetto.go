@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A chromeEvent is an event in the Trace Event Format of Chrome, which Perfetto and Speedscope read too.

@@ -11,9 +11,9 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -3,7 +3,7 @@ package export
 import (
 	"time"
 
-	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/sim"
 )
 

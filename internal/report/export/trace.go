@@ -8,7 +8,7 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

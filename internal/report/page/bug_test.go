@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // A list has many steps at the same time, of which only one is the bug's.

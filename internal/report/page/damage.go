@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 

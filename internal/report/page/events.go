@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

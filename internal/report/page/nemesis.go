@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/sim"
 )

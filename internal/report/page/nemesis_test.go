@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/historyfile"
+	"seedbed.example/internal/histories/historyfile"
 )
 
 func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {

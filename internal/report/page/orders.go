@@ -15,7 +15,7 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )

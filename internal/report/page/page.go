@@ -8,7 +8,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A Page shows a recorded run, and switches between that and others which differ from it in one thing: the same run

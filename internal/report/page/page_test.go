@@ -10,12 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

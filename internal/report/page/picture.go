@@ -3,9 +3,9 @@ package page
 import (
 	"fmt"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // A picture has what the picture of the cluster needs beyond the events. Most changes of a server leave most parts of

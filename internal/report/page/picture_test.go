@@ -7,10 +7,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // Servers are drawn after each handler, also under faults, and that must not change the run.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

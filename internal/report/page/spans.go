@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -2,7 +2,7 @@ package page
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
 )

@@ -6,13 +6,13 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/record"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/conduct/steplist"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

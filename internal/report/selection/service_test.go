@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"slices"
 
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/report/steps"
-	"seedbed.example/internal/simdisk"
 	"seedbed.example/sim"
 )
 

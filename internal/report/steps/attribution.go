@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/sim"
 )
 

@@ -1,7 +1,7 @@
 package steps
 
 import (
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -4,10 +4,10 @@ import (
 	"net/netip"
 	"sort"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/pgwire"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/pgwire"
+	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim"
 )
 

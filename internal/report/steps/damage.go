@@ -4,9 +4,9 @@ import (
 	"errors"
 	"slices"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )

@@ -3,7 +3,7 @@ package steps
 import (
 	"time"
 
-	"seedbed.example/internal/guest/requests"
+	"seedbed.example/internal/realcode/requests"
 )
 
 // An Exchange is a request and its answer as they are at the end of a story. A run may go on after its violation.

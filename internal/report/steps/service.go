@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

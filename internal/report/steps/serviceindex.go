@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/runner"
-	"seedbed.example/internal/simdisk"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/guest/requests"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/record"
-	"seedbed.example/internal/simdisk"
-	"seedbed.example/internal/tcp"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/toolchain/goflags"
+	"seedbed.example/internal/base/goflags"
 	"seedbed.example/sim"
 )
 

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"os/exec"
 
-	"seedbed.example/internal/guest/machine"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/sim"
 )
 

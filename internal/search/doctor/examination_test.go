@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
 )
 

@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"strings"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 

@@ -15,7 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/doctor"
 	"seedbed.example/sim"
 )

@@ -4,7 +4,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 )

@@ -9,10 +9,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
 )
 
 // saveRepro writes the repro of a run of the scenario coin to dir, after change.

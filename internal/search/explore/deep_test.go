@@ -8,11 +8,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/examples/flaws"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"regexp"
 
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/strategy"
 )
 
 // Define returns the description of a hunt.

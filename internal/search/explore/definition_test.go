@@ -11,11 +11,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/spectest"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/runspec"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/runspec"
+	"seedbed.example/internal/search/store"
 )
 
 func drawHuntSpec(t *rapid.T) store.HuntSpec {

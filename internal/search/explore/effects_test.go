@@ -9,13 +9,13 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/conduct"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/pipeline/triage"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/plugin/conduct"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/strategy"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

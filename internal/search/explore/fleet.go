@@ -5,8 +5,8 @@ import (
 	"errors"
 	"os/exec"
 
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
 )
 
 // A Fleet is a group of programs, on any machines, that make the runs of hunts together.

@@ -10,12 +10,12 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/guest/sabotage"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/sabotage"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/strategy"
 )
 
 // A Hunt runs a scenario many times and looks for failures.

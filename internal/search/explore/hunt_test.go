@@ -13,10 +13,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

@@ -6,11 +6,11 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/watch/evidence"
+	"seedbed.example/internal/plugin/watch/evidence"
 )
 
 // wipedRuns is the most runs of a negative control. Nearly always the first one is noticed.

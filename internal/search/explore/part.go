@@ -8,8 +8,8 @@ import (
 
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/judge"
+	"seedbed.example/internal/search/store"
 )
 
 // A Part is the report of a range of seeds, as JSON. Parts of one hunt can be added up in any order.

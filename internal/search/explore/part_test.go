@@ -8,12 +8,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
 

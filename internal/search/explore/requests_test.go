@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )

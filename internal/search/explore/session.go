@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/host"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/store"
 )
 
 // A Session is a hunt that goes on from a saved one, and saves its own progress there.

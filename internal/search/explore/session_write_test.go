@@ -3,8 +3,8 @@ package explore
 import (
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // If a result cannot be written, a hunt must not go on and lose what it finds.

@@ -5,10 +5,10 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/guest/surroundings"
-	"seedbed.example/internal/pipeline/diagnosis"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/judge"
+	"seedbed.example/internal/run/surroundings"
+	"seedbed.example/internal/search/diagnosis"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/judge"
 )
 
 // Diagnose runs the first seed of the hunt without any fault, and returns what is wrong with the set-up. It is always

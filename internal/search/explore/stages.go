@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/strategy"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/strategy"
 )
 
 // This file gives each stage of the pipeline its part of a hunt's description.

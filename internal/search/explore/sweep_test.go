@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/pipeline/executor"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A Finding is a place where simulated code is not deterministic, as JSON.

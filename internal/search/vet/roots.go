@@ -23,7 +23,7 @@ func isEngine(p *types.Package) bool {
 
 // buildsWorlds reports whether a function returns a Setup.
 func buildsWorlds(f *types.Signature) bool {
-	return returns(f, module+"scenarios.Setup") || returns(f, module+"internal/runner.Setup")
+	return returns(f, module+"scenarios.Setup") || returns(f, module+"internal/run/runner.Setup")
 }
 
 // returns reports whether a function returns a value of a type, or a function that does.

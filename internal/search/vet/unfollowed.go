@@ -52,7 +52,7 @@ func (g *graph) unfollowedInterface(method *types.Func) string {
 // ofEngine reports whether a package is the engine or a part of it. The interfaces there
 // have only simulated implementations.
 func ofEngine(p *types.Package) bool {
-	parts := []string{"storage", "network", "clock", "internal/simdisk", "internal/simnet"}
+	parts := []string{"storage", "network", "clock", "internal/core/simdisk", "internal/core/simnet"}
 	isPart := slices.ContainsFunc(parts, func(dir string) bool { return p.Path() == module+dir })
 	return isEngine(p) || strings.HasPrefix(p.Path(), engine+"/") || isPart
 }

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
 )
 
 // Prefix is the beginning of the name of every saved run, as in "claim:figure-8".

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 )
 
 func open(t *testing.T, name string) (*store.Repro, *runner.Scenario) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/crdt"
 	"seedbed.example/protocols/outbox/bank"
 	"seedbed.example/protocols/raft"

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/choicelog"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/choicelog"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
 	"seedbed.example/sim/choice"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/transaction"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

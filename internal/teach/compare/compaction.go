@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/lsm"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

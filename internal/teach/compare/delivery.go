@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/network"
 	"seedbed.example/protocols/delivery"
 	"seedbed.example/sim"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 func capComparison() Comparison {

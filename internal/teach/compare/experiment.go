@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/service"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

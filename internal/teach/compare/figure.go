@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 )
 
 // A Figure is the result of a comparison as charts.

@@ -10,7 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/transaction"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

@@ -5,7 +5,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/stats"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"

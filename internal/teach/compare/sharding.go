@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/network"
 	sharded "seedbed.example/protocols/partition"
 	"seedbed.example/sim"

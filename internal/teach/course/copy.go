@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // ofOneStage has what is in the directory of a stage and says nothing about the next.

@@ -14,9 +14,9 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/teach/course"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // isGoCode reports whether the go command builds a file with this name, other than for tests.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/report/chart"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

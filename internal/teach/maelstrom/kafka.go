@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/checkers"
 	properties "seedbed.example/checkers/workload"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

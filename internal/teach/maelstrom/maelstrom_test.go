@@ -14,11 +14,11 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/guest/child"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/child"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/watch/evidence"
 )
 
 func TestMain(m *testing.M) {

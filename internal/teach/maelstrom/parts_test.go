@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
 )
 

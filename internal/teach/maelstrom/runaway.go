@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/host"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
 )
 
 // Real nodes that send or compute without end are held back by their CPU, and Maelstrom's test ends on time. Simulated

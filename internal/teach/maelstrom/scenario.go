@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers/isolation"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

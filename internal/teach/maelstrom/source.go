@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/toolchain/gocmd"
+	"seedbed.example/internal/base/gocmd"
 )
 
 // A Source is the code of a node.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/engine"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
 

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
+	"seedbed.example/internal/teach/bundled"
 )
 
 // markedLines returns the steps of a page that have a mark.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/conduct/steer"
-	"seedbed.example/internal/engine"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/conduct/steer"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )

@@ -12,10 +12,10 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/compare"
 	"seedbed.example/protocols/mistake"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/bundled"
-	"seedbed.example/internal/pipeline/store"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/internal/teach/playground"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/shrinker"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/store"
 )
 
 // hunt runs seeds for a moment, so that the page can show how far it is.

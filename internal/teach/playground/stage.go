@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/pipeline/judge"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/judge"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"

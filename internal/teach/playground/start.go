@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/faults"
-	"seedbed.example/internal/runner"
+	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 )
 
 // A start is how the playground opens a scenario: with a claim, and a small cluster in which nothing goes wrong.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/faults"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Program builds this program again. In place of Seedbed's command with a fleet it builds the one without,

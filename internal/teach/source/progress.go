@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // ShowProgress shows what is being done, and for how long, until stop is called. It also shows how many packages the go

@@ -11,8 +11,8 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // managed is the first line of a go.mod that [ForLessons] keeps up to date.

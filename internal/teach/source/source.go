@@ -11,8 +11,8 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"seedbed.example/internal/base/gocmd"
 	"seedbed.example/internal/base/module"
-	"seedbed.example/internal/toolchain/gocmd"
 )
 
 // A Source says where the code of a module is.

@@ -6,7 +6,7 @@ package bank
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/outbox"
 	"seedbed.example/sim"
 )

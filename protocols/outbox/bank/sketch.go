@@ -2,7 +2,7 @@ package bank
 
 import (
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch describes the bank for the picture of the cluster.

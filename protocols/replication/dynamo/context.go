@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/protocols/tally"
 	"seedbed.example/sim"
 )

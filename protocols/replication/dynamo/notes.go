@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 )
 

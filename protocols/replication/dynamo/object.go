@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // An Object is what a node knows about a key: the versions that no other has replaced,

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the versions of the key that the node has stored last, and its hints.

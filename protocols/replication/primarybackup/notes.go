@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // The notes say in recorded runs what a server has decided. Each follows the server's name.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/narrate"
+	"seedbed.example/internal/plugin/narrate"
 	"seedbed.example/sim"
 )
 

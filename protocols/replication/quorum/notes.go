@@ -3,8 +3,8 @@ package quorum
 import (
 	"fmt"
 
-	"seedbed.example/internal/narrate"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/narrate"
+	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/record/sketch"
+	"seedbed.example/internal/plugin/record/sketch"
 )
 
 // sketch shows the replica's version of the last key that it was asked about, and the phase that it carries out.

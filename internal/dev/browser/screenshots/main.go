@@ -23,12 +23,12 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"seedbed.example/internal/bundled"
 	"seedbed.example/internal/dev/browser"
-	"seedbed.example/internal/pipeline/replayer"
-	"seedbed.example/internal/pipeline/store"
-	"seedbed.example/internal/pipeline/triage"
 	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/teach/bundled"
 )
 
 func main() {

@@ -1,0 +1,106 @@
+//seedbed:allow the monitor is for other goroutines
+
+package host
+
+import (
+	"time"
+
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/sim/choice"
+)
+
+// This file has the worlds that prepare something for all runs, such as a migrated database.
+
+// preparation is what a world knows of those.
+type preparation struct {
+	builder func(*engine.World) // the function that is building this world; nil at other times
+
+	// These are set in a world of [Host.Rebuilt].
+	purpose   any
+	dormant   map[engine.NodeID]bool // servers that start when a machine first sends them a packet
+	lastWoken time.Duration          // when the latest of them has; never if none
+}
+
+// Aside calls f, within [Host.Prepare], with an empty world. That can have programs but no machines, since this
+// world has those of the process.
+func (w *Host) Aside(choices choice.Source, f func(*Host) error) error {
+	return w.withOtherWorld(choices, func(other *Host) error {
+		other.machines, other.ended = true, true // so that it neither begins nor ends the use of machines
+		other.subscribe(engine.Switching)
+		return f(other)
+	})
+}
+
+func (w *Host) withOtherWorld(choices choice.Source, f func(*Host) error) (err error) {
+	world := engine.NewWorld(engine.Options{Choices: choices, Context: w.Context()})
+	world.UseMonitor(w.Monitor())
+	watch.Start(world)
+	other := Start(world)
+	other.surroundings.Watch, other.surroundings.Processes.New = w.surroundings.Watch, true
+	other.preparation.lastWoken = engine.Never
+	w.Monitor().SetBuilding(false) // the watchdog looks after the other world
+	defer func() {
+		if other.noMachines != nil {
+			_ = recover() // the panic of cannotRun
+			err = other.noMachines
+		}
+		other.Close()
+		w.watch().Children.Store(w.children)
+		w.Monitor().SetBuilding(true)
+	}()
+	return f(other)
+}
+
+// SetBuilder says which function is building the world, or with nil that it has returned.
+func (w *Host) SetBuilder(build func(*engine.World)) { w.preparation.builder = build }
+
+// CanRebuild reports whether [Host.Rebuilt] may be called.
+func (w *Host) CanRebuild() bool {
+	return w.preparation.builder != nil && w.Counts().Events == 0
+}
+
+// Rebuilt is like [Host.Aside], but the function that is building this world builds the other one too. Its clients
+// and scripts never run there, and each server starts only when a machine sends it a packet.
+//
+// The function may set variables outside of itself, which then belong to the wrong world, so the caller must have this
+// run repeated.
+func (w *Host) Rebuilt(choices choice.Source, purpose any, f func(*Host) error) error {
+	// Only one world at a time can have machines. None of this one has started yet.
+	machine.End()
+	w.machines = false
+	defer func() {
+		w.addMachine()
+		w.Monitor().SetBuilding(true)
+	}()
+	return w.withOtherWorld(choices, func(other *Host) error {
+		other.surroundings.Origin, other.surroundings.AllVariables = w.surroundings.Origin, true
+		other.preparation.purpose = purpose
+		w.preparation.builder(other.World)
+
+		other.Unschedule(other)
+		other.preparation.dormant = make(map[engine.NodeID]bool)
+		for _, id := range other.Servers() {
+			other.preparation.dormant[id] = true
+		}
+		return f(other)
+	})
+}
+
+// Purpose returns the argument of [Host.Rebuilt] in the world that it has made, and nil in any other.
+func (w *Host) Purpose() any { return w.preparation.purpose }
+
+// wakeDormant is called before a machine sends a packet.
+func (w *Host) wakeDormant(to engine.NodeID) {
+	if w.preparation.dormant[to] && !w.Up(to) {
+		delete(w.preparation.dormant, to)
+		w.preparation.lastWoken = w.Now()
+		w.Restart(to)
+	}
+}
+
+// WokeWithin reports whether a server of a rebuilt world has had its first start in the last d.
+func (w *Host) WokeWithin(d time.Duration) bool {
+	return w.preparation.lastWoken != engine.Never && w.Now()-w.preparation.lastWoken < d
+}

@@ -1,0 +1,136 @@
+package host
+
+import (
+	"net/netip"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/tcp"
+)
+
+// A Database is a server of a world that package postgres has added.
+type Database interface {
+	// LoseCommit resets the connection of a transaction that has written, just before or just after its commit. Times
+	// counts such transactions from 1.
+	LoseCommit(after bool, times int, hit func()) (end func())
+	// Slow makes statements and commits take up to longest, at a rate in parts per million.
+	Slow(rate uint32, longest time.Duration, hit func()) (end func())
+	// LimitSessions refuses connections while so many sessions are open.
+	LimitSessions(most int, hit func()) (end func())
+	// ShutDown ends all sessions and refuses new ones.
+	ShutDown() (end func())
+	// FailOver ends the primary, which goes silent or comes back as a standby. In the end the name moves to a new one.
+	FailOver(silent bool, hit func()) (end func())
+
+	// Reset resets the connection of a segment that the server does not receive.
+	Reset(lost *tcp.Segment)
+	// Slowdowns says why the run has a real server of its own, if it has.
+	Slowdowns() []evidence.Slowdown
+
+	// Snapshot returns a function that puts back the rows that are committed now, while the server is down. It is nil
+	// if they can't be read.
+	Snapshot() (restore func())
+	// Version returns that of PostgreSQL, such as "15.18".
+	Version() string
+	// Identity changes with the version of the server, its settings and its migrations.
+	Identity() string
+	// Dump ends all sessions, and returns what is committed as SQL.
+	Dump() ([]byte, error)
+	// Transactions returns those of a recorded run, in the order in which they began.
+	Transactions() []*Transaction
+	// End is called by sim.World.End.
+	End()
+	// Close is called when the world is closed. It reports whether the run must be repeated: see sim.World.Repeat.
+	Close() (again bool)
+}
+
+// A Transaction is what one session has done from a BEGIN to its end, or in one request outside of such a block.
+type Transaction struct {
+	Events     []uint64       // of the trace, each of them a note with the name [SQL]
+	Statements []Statement    // one for each event
+	Client     netip.AddrPort // the other end of its connection
+	Session    int            // 0 if it was refused
+	Standby    bool           // the session is one of an old primary, after a failover
+	Wrote      bool           // it has changed or locked rows
+	Troubled   bool           // it has waited for a lock, failed, or lost its connection
+}
+
+// A Statement is one of SQL, or something else that has happened to a session. Its texts are not abridged.
+type Statement struct {
+	SQL      string // with the values of its parameters; "" if it is none
+	Outcome  string // such as "-> UPDATE 1" or "waits for a row"
+	Troubled bool   // it has waited for a lock, failed, or lost its connection
+	Frees    bool   // it is the end of a session whose locks others can take now
+}
+
+// SQL is the name of the notes of a database.
+const SQL = "sql"
+
+// DatabasePoints are the points that a database reaches for each transaction that has written.
+var DatabasePoints = []string{"commit", "commit done"}
+
+// Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
+func (w *Host) Prepare(f func() error) {
+	w.addMachine()
+	w.leaveMachines()
+	w.Monitor().SetBuilding(true)
+	defer w.Monitor().SetBuilding(false)
+	if err := f(); err != nil {
+		w.cannotRun(err)
+	}
+}
+
+// LastOutput returns what the latest program of a node has printed last, as a sentence.
+func (w *Host) LastOutput(node int) string {
+	if exit, ok := w.HaltReason(engine.NodeID(node)).(exitError); ok {
+		return exit.LastOutput()
+	}
+	return strings.TrimPrefix(w.actor(engine.NodeID(node)).PrintedLast(), "\n")
+}
+
+// SetDatabase says that a node is a database.
+func (w *Host) SetDatabase(node int, d Database) {
+	w.actor(engine.NodeID(node)).database = d
+}
+
+// Database returns the database that a node is, or nil.
+func (w *Host) Database(node int) Database {
+	return w.actor(engine.NodeID(node)).database
+}
+
+// InProgram reports whether the caller is a goroutine of a machine.
+func (w *Host) InProgram() bool {
+	return w.Handling() != nil && w.Handling().InGuest()
+}
+
+// addSlowdowns adds those of the databases.
+func (w *Host) addSlowdowns(all *evidence.Evidence) {
+	for _, a := range w.actors() {
+		if a.database == nil {
+			continue
+		}
+		for _, s := range a.database.Slowdowns() {
+			all.AddSlowdown(s)
+		}
+	}
+}
+
+// endDatabases is called by [engine.World.End].
+func (w *Host) endDatabases() {
+	for _, a := range w.actors() {
+		if a.database != nil {
+			a.database.End()
+		}
+	}
+}
+
+// closeDatabases is called when the world is closed.
+func (w *Host) closeDatabases() {
+	for _, a := range w.actors() {
+		if a.database != nil && a.database.Close() {
+			w.isolation.Unsettled, w.isolation.Leaked = true, true
+		}
+	}
+}

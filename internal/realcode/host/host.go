@@ -1,0 +1,139 @@
+// Package host runs real code in a world: Go functions on machines, programs in child processes, and databases. It is the
+// [engine.Guest] of their actors, the supervisor that stops and starts them, and the interceptor for the faults of their
+// connections and addresses. Package sim documents the methods that users call.
+//
+// Methods that take a node as an int take its number. A fault calls hit whenever it has an effect, and lasts until the
+// function that it has returned is called.
+package host
+
+import (
+	"io/fs"
+
+	"seedbed.example/internal/core/callstack"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/assertion"
+	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/run/surroundings"
+)
+
+// A Host is what a world knows of its real code. Every world has one.
+type Host struct {
+	*engine.World
+	Examined *watch.Examination // of the world
+	Calls    bool               // the trace has the system calls of machines, in place of their requests
+
+	surroundings surroundings.Run
+	known        []*actor         // by ID, from 1: see [Host.actors]
+	subscribed   engine.EventKind // the events that it intercepts so far
+
+	// The machines in this process.
+	machines       bool              // there are some
+	ended          bool              // the world is closed, if there are machines
+	isolation      machine.Isolation // see [Host.Repeat]
+	noMachines     error             // see [Host.NoMachines]
+	machineOffered bool              // see [Host.MachineHasOffered]
+
+	// The programs in child processes.
+	children        *child.Run // nil if there is none
+	releaseChildren func()
+	commands        []Command // of servers, clients and calls of Exec
+
+	certificates []fs.FS // of outside APIs, for the disk of each machine
+	connections  connections
+	addresses    addresses
+	starts       starts
+	fullGrace    bool // see [Host.KeepGracePeriods]
+	preparation  preparation
+	sdk          sdk
+
+	locations callstack.Locations // of system calls
+	requests  *requests.Recorder  // nil unless the run is recorded and has machines
+	recorded  recorded
+}
+
+// Start gives a new world its host, after [watch.Start].
+func Start(w *engine.World) *Host {
+	h := &Host{World: w, Examined: watch.Examined(w)}
+	w.Attach(h)
+	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.DiskCrashed | engine.Faulted | engine.Violating |
+		engine.Finishing | engine.Closed)
+	if assertion.Active() {
+		h.listenToSDK()
+		h.subscribe(engine.Closing)
+	}
+	if w.Trace() != nil {
+		w.Observe(engine.Sent, engine.ObserverFunc(h.notePacket))
+	}
+	return h
+}
+
+// Of returns the host of a world.
+func Of(w *engine.World) *Host { return engine.Attached[Host](w) }
+
+// subscribe lets Intercept get further events. Those that are frequent would slow down a world that does not need them.
+func (w *Host) subscribe(kinds engine.EventKind) {
+	if lacking := kinds &^ w.subscribed; lacking != 0 {
+		w.subscribed |= lacking
+		w.World.Intercept(lacking, w)
+	}
+}
+
+// Intercept implements [engine.Interceptor].
+func (w *Host) Intercept(e engine.Event) (taken bool) {
+	switch e.Kind {
+	case engine.Idle:
+		if e.Actor == nil {
+			w.wakeMachines()
+		}
+	case engine.Switching:
+		w.switchTo(e.Actor)
+	case engine.Sent:
+		w.sent(e.Packet)
+	case engine.Arriving:
+		return w.arrives(e.Packet.Ref)
+	case engine.Booting:
+		return !w.actor(e.Actor.ID()).mayBoot()
+	case engine.Booted:
+		w.actor(e.Actor.ID()).booted()
+	case engine.Died:
+		a := w.actor(e.Actor.ID())
+		a.noteDeath(e.Time, e.Name)
+		a.releaseAddress()
+	case engine.DiskCrashed:
+		w.actor(e.Actor.ID()).keepCrashedDisk(e.Time)
+	case engine.Faulted:
+		w.starts.faulted = w.starts.faulted || e.Name != ""
+	case engine.Violating:
+		v := e.Value.(*engine.Violation)
+		*v = w.doubt(*v)
+	case engine.Finishing:
+		w.endDatabases()
+		w.checkSDK()
+	case engine.Closing: // the checks come after Finishing, and a test need not call End
+		w.checkSDK()
+	case engine.Closed:
+		w.close()
+	}
+	return false
+}
+
+// close is called when the programs of the world have ended.
+func (w *Host) close() {
+	w.endMachines()
+	w.keepRemains()
+	w.closeDatabases()
+	if w.releaseChildren != nil {
+		w.releaseChildren()
+	}
+}
+
+// Evidence returns what the checks of the world have examined.
+func (w *Host) Evidence() evidence.Evidence {
+	all := w.Examined.Sum()
+	w.addSlowdowns(&all)
+	return all
+}

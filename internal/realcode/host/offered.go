@@ -1,0 +1,66 @@
+package host
+
+import (
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/sim/choice"
+)
+
+// Offer is [sim.Env.Buggify] for the code on a machine: see package buggify.
+func (a *actor) Offer(name string) bool {
+	w := a.host
+	w.machineOffered = true
+	occurs := a.Takes(name)
+	times := uint64(0) // an item with 0 lets the summary say that the fault was never injected
+	if occurs {
+		times = 1
+	}
+	if w.Trace() != nil {
+		a.noteOffer(name, occurs)
+	}
+	w.Examined.AddItem(evidence.Item{What: evidence.Offered(name), Count: times})
+	return occurs
+}
+
+// noteOffer ties the event of an offered fault to the choice that has injected it.
+func (a *actor) noteOffer(name string, occurs bool) {
+	w := a.host
+	if w.Rate(name) == 0 { // then there was no choice
+		return
+	}
+	topic := choice.Key{Domain: "buggify", Subject: a.Name + " " + name}
+	if w.recorded.offers == nil {
+		w.recorded.offers = make(map[choice.Key]uint64)
+	}
+	key := topic
+	key.Index = w.recorded.offers[topic]
+	w.recorded.offers[topic]++
+	if occurs {
+		w.facts().Add(w.LastEvent(), key)
+	}
+}
+
+// tieToChoice notes which choice has caused the event of a pause, if the run is recorded.
+func (w *Host) tieToChoice(event uint64, key choice.Key) {
+	if w.Trace() != nil {
+		w.facts().Add(event, key)
+	}
+}
+
+// EventOfChoice returns the event in which a choice has injected an offered fault or a pause, or 0.
+func (w *Host) EventOfChoice(key choice.Key) uint64 {
+	for _, e := range w.Trace().Events {
+		if e.Kind == engine.FaultEvent && w.facts().ByEvent[e.ID] == key {
+			return e.ID
+		}
+	}
+	return 0
+}
+
+// TookOffer reports whether a fault that the code on a machine offers has been injected.
+func (w *Host) TookOffer(name string) bool {
+	return w.machineOffered && w.Examined.Evidence.Count(evidence.Offered(name)) > 0
+}
+
+// MachineHasOffered reports whether the code on a machine has offered a fault.
+func (w *Host) MachineHasOffered() bool { return w.machineOffered }

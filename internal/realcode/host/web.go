@@ -1,0 +1,41 @@
+package host
+
+import (
+	"io/fs"
+	"time"
+
+	"seedbed.example/internal/core/engine"
+)
+
+// An API is a server that stands in for an outside HTTP API.
+type API interface {
+	// Fail makes the times-th request from now on fail, or all if times is 0. How, handled and delay are as in
+	// faults.API. It calls hit for each such request, until the function that it returns is called.
+	Fail(how string, handled bool, times int, delay time.Duration, hit func()) (end func())
+}
+
+// This file has what package scenarios/web needs of a world.
+
+// SetAPI says that a node stands in for an outside API. Each machine gets the files, with which it trusts that one.
+func (w *Host) SetAPI(node int, api API, certificates fs.FS) {
+	w.actor(engine.NodeID(node)).api = api
+	w.certificates = append(w.certificates, certificates)
+}
+
+// API returns the API that a node is, or nil.
+func (w *Host) API(node int) API { return w.actor(engine.NodeID(node)).api }
+
+// SetStock says that a server is stock software on which the code under test depends, such as Redis.
+func (w *Host) SetStock(node engine.NodeID) { w.actor(node).stock = true }
+
+// Stock reports whether that is so.
+func (w *Host) Stock(node engine.NodeID) bool { return w.actor(node).stock }
+
+// RunOnce is like [Host.Run] for a function that is no request, so sabotage does not repeat it.
+func (w *Host) RunOnce(p *engine.Process, f func()) {
+	a := p.Actor()
+	repeats := a.Repeats
+	a.Repeats = nil
+	defer func() { a.Repeats = repeats }()
+	w.Run(p, f)
+}

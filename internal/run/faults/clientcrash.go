@@ -1,0 +1,71 @@
+package faults
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/sim/choice"
+)
+
+// ClientCrash crashes a client that has not finished. The outcome of its open operation is unknown, and its disk loses what
+// it has not synced. When the fault ends, its function starts again, and a workload goes on with the next operation. Plans
+// have it only if [Shape.With] requests it.
+type ClientCrash struct {
+	Client string `json:"client" doc:"the name of the client, such as \"client 1\""`
+}
+
+func (f ClientCrash) String() string { return "crash " + f.Client }
+
+func (f ClientCrash) inject(in *Injector) func() {
+	return each(slices.DeleteFunc(in.clientNamed(f.Client), in.world.Finished), in.down)
+}
+
+func (ClientCrash) generator() generator {
+	return generator{kind: "clientcrash", needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes}
+}
+
+func hasClients(s Shape) bool { return len(s.Clients) > 0 }
+
+func (d *draw) clientCrash() Fault { return ClientCrash{among(d, d.shape.Clients...)} }
+
+// clientCrashes draws a few crashes at random times. Those mostly meet an idle client, so most plans also aim at operations.
+func (d *draw) clientCrashes() (plan Plan) {
+	for range d.N(3) {
+		plan = append(plan, Entry{At: d.between(0, d.shape.Span*9/10), For: d.moment(), Fault: d.clientCrash()})
+	}
+	if d.allowed.permits("react") && d.N(4) > 0 {
+		f := d.reactToAll("clientcrash", "all")
+		f.Clients, f.Rate, f.Lasts = d.shape.Clients, 5*choice.Percent<<d.N(4), d.partOfSpan(16<<(2*d.N(3)))
+		plan = append(plan, Entry{Fault: f})
+	}
+	return plan
+}
+
+// crashInOperations is the reaction "clientcrash".
+func (r *rule) crashInOperations() (heal func()) {
+	w := r.in.world
+	draws := make(map[string]*choice.Stream)
+	for _, name := range r.Clients {
+		draws[name] = choice.NewStream(w.Choices(), watch.StrikeDomain, r.Then+" "+strconv.Itoa(r.Pick)+": "+name)
+	}
+	return w.Intercept(engine.Invoked, engine.InterceptorFunc(func(e engine.Event) bool {
+		draw := draws[e.Actor.Name]
+		if draw == nil {
+			return false
+		}
+		answer := draw.N(uint64(choice.Always))
+		if answer == 0 || answer < uint64(choice.Always-r.Rate) {
+			return false
+		}
+		// The delays range from a part of the client's own sync to a few round trips.
+		const steps = 64
+		o := occasion{rule: r, dice: dice{seed: choice.Seed(answer)}}
+		longest := 4 * roundTrips >> o.dice.roll(6)
+		delay := longest / steps * time.Duration(o.dice.roll(steps))
+		r.strikeAt(Entry{soon(e.Actor.LocalNow() + delay), o.length(), ClientCrash{e.Actor.Name}})
+		return false
+	}))
+}

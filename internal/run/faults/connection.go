@@ -1,0 +1,108 @@
+package faults
+
+import (
+	"fmt"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/sim"
+)
+
+// Reset loses one message, and resets its connection at both ends, as a proxy or a firewall can. If Node "receives"
+// the message, a request does not take effect. If Node "sends" it, the request has taken effect and its reply is lost.
+// The other end can't tell which. Reset counts messages from when the entry begins, and happens once.
+//
+// The messages of a machine are its TCP segments with data. Between other nodes, all messages are on one connection.
+// Those that are on their way are lost too, and neither node is told.
+type Reset struct {
+	Node    sim.NodeID `json:"node" doc:"one end of the connection"`
+	When    string     `json:"when" doc:"what the node does with the message that is lost" range:"receives|sends"`
+	Times   int        `json:"times" doc:"which message, counted from when the entry begins" range:"1..1000000000"`
+	Clients bool       `json:"clients,omitempty" doc:"only messages from and to clients count"`
+}
+
+// Stall stalls the connection of one message, which it selects as [Reset] does. What is due on that connection in
+// either direction arrives when the fault ends. Other connections between the same machines go on.
+type Stall struct {
+	Node    sim.NodeID `json:"node" doc:"one end of the connection"`
+	When    string     `json:"when" doc:"what the node does with the first message that is held" range:"receives|sends"`
+	Times   int        `json:"times" doc:"which message, counted from when the entry begins" range:"1..1000000000"`
+	Clients bool       `json:"clients,omitempty" doc:"only messages from and to clients count"`
+}
+
+// Lookup makes the name server fail for the names of some nodes, on all other machines. In a run with this fault they
+// are not in /etc/hosts there. It has no effect on nodes that are no machines.
+type Lookup struct {
+	Nodes  []sim.NodeID `json:"nodes" doc:"the nodes whose names can't be looked up"`
+	Silent bool         `json:"silent,omitempty" doc:"queries time out, instead of getting the answer SERVFAIL"`
+}
+
+func (f Reset) String() string { return "reset the connection " + f.message() }
+func (f Stall) String() string { return "stall the connection " + Reset(f).message() }
+func (f Lookup) String() string {
+	if f.Silent {
+		return "leave name lookups of " + nodes(f.Nodes) + " unanswered"
+	}
+	return "fail name lookups of " + nodes(f.Nodes)
+}
+
+// message describes the message of the fault: "of the 2nd message that node 1 sends to a client".
+func (f Reset) message() string {
+	text := fmt.Sprintf("of the %s message that node %v %s", prose.Ordinal(f.Times), f.Node, f.When)
+	switch {
+	case !f.Clients:
+		return text
+	case f.When == "sends":
+		return text + " to a client"
+	default:
+		return text + " from a client"
+	}
+}
+
+func (f Reset) selects() host.Message {
+	return host.Message{Node: int(f.Node), Sends: f.When == "sends", Clients: f.Clients, Times: f.Times}
+}
+
+func (f Reset) inject(in *Injector) func() {
+	return host.Of(in.world).Reset(f.selects(), in.awaitHit())
+}
+
+func (f Stall) inject(in *Injector) func() {
+	return host.Of(in.world).Stall(Reset(f).selects(), in.awaitHit())
+}
+
+func (f Lookup) prepare(in *Injector) {
+	for _, node := range f.Nodes {
+		host.Of(in.world).UseNameServer(int(node))
+	}
+}
+
+func (f Lookup) inject(in *Injector) func() {
+	hit := in.awaitHit()
+	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
+		return host.Of(in.world).FailLookups(int(node), f.Silent, hit)
+	})
+}
+
+// connectionGenerators returns the generators of these faults. If they are requested, each shape gets them as if its With
+// had them.
+func connectionGenerators(requested bool) []generator {
+	return []generator{
+		{kind: "reset", max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
+		{kind: "stall", max: 3, requested: requested, make: func(d *draw) Fault {
+			if d.shape.MaxDelay > 0 && !d.shape.Machines { // it would add to the other delays of a message
+				return nil
+			}
+			return Stall(d.reset())
+		}},
+		{kind: "lookup", max: 2, requested: requested, machines: true, make: func(d *draw) Fault {
+			return Lookup{d.victims(), d.N(4) == 1}
+		}},
+	}
+}
+
+// reset draws the message of a fault. Half are those of clients, which are rare among heartbeats.
+func (d *draw) reset() Reset {
+	when := []string{"sends", "receives"}[d.N(2)]
+	return Reset{Node: d.node(), When: when, Times: int(1 + d.N(4)), Clients: d.N(2) == 1}
+}

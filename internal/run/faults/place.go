@@ -1,0 +1,306 @@
+package faults
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+)
+
+// Place aims a fault of another kind at one operation of a node: the Times-th one of its sort in a place of the code,
+// counted from when the entry begins. It happens once. The strategy "sweep" finds the places of a run, and tries each
+// with each fault.
+//
+// The operations on the disk are "create", "write", "truncate", "sync", "rename", "remove" and "read". A node reaches a
+// "point", sends a "message", and gets an "incoming" one from a client. A machine can "send" and "receive" on a
+// connection, get a "request" that a client writes to one, and send a "datagram". An "answer" is a send to a client.
+//
+// With Waits, a run of package scenarios lets the fault strike after the span, when slow background work comes due. The
+// fault phase then goes on until it has struck, for at most that time and 20,000 events. An outage in the same plan
+// decides the end of the phase by itself.
+type Place struct {
+	Node      sim.NodeID `json:"node" doc:"the server"`
+	Operation string     `json:"operation" doc:"what it does there" range:"create|write|truncate|sync|rename|remove|read|point|message|incoming|send|receive|request|datagram|answer"`
+	In        string     `json:"in,omitempty" doc:"the calling functions, message type or point, as a sweep names them; any if it is missing"`
+	Times     int        `json:"times" doc:"how many such operations it takes" range:"1..1000000000"`
+	After     bool       `json:"after,omitempty" doc:"whether the fault begins after the operation, and not before it"`
+	Then      string     `json:"then" doc:"the kind of fault"`
+	Lasts     Duration   `json:"lasts,omitempty" doc:"for how long, unless the fault only affects the operation" range:"1ns..1h"`
+	Outcome   int        `json:"outcome,omitempty" doc:"for a crash: each number draws anew which unsynced writes are lost or torn" range:"1..1000000000"`
+	By        Duration   `json:"by,omitempty" doc:"for a delay or duplicate: how late the message or its copy is; otherwise a choice decides that" range:"1ns..1h"`
+	Strike    bool       `json:"strike,omitempty" doc:"set by shrinking if the fault comes from react, to keep the timing of that run; leave it out otherwise"`
+
+	To    sim.NodeID `json:"to,omitempty" doc:"for a send: the server to which it goes; any if it is missing"`
+	Waits Duration   `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
+}
+
+// An aim says how a kind of fault is aimed at an operation. With its line in aims, a kind takes part in sweeps.
+type aim struct {
+	kind          string
+	verb          string
+	before, after []string      // the operations at which it makes a difference
+	lasts         time.Duration // in a sweep; 0 if it ends with the operation
+	lingers       bool          // it may leave damage that shows only after a crash
+	fault         func(f Place) Fault
+}
+
+// Groups of operations.
+var (
+	changes   = []string{"create", "write", "truncate", "sync", "rename", "remove"}
+	metadata  = []string{"create", "truncate", "rename", "remove"}
+	connected = []string{"send", "request", "message", "incoming"}
+	outputs   = []string{"message", "send", "datagram"}
+	letters   = []string{"message", "incoming", "datagram"}
+)
+
+var aims = []aim{
+	{kind: "crash", verb: "crash", lasts: 100 * time.Millisecond,
+		before: slices.Concat(changes, outputs, []string{"point"}),
+		after:  slices.Concat(changes, outputs, []string{"read", "receive", "answer"}),
+		fault:  func(f Place) Fault { return Crash{[]sim.NodeID{f.Node}} }},
+	{kind: "kill", verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
+		before: slices.Concat(changes, outputs, []string{"point"}),
+		after:  slices.Concat(changes, outputs, []string{"answer"}),
+		fault:  func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} }},
+	{kind: "stop", verb: "stop", lasts: 100 * time.Millisecond, after: []string{"answer"},
+		fault: func(f Place) Fault { return Stop{f.Node, fullGrace} }},
+	{kind: "pause", verb: "pause", lasts: 2 * time.Second, before: []string{"point"}, after: outputs,
+		fault: func(f Place) Fault { return Pause{f.Node} }},
+	{kind: "syncfailure", verb: "fail", lingers: true, before: []string{"sync"},
+		fault: func(f Place) Fault { return SyncFailure{f.Node, choice.Always} }},
+	{kind: "writeerror", verb: "fail", lingers: true,
+		before: append([]string{"write"}, metadata...),
+		fault: func(f Place) Fault {
+			return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.Operation != "write"}
+		}},
+	{kind: "readerror", verb: "fail", before: []string{"read"},
+		fault: func(f Place) Fault { return ReadError{Node: f.Node, Rate: choice.Always} }},
+	{kind: "diskfull", verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
+		before: []string{"create", "write", "truncate"},
+		fault:  func(f Place) Fault { return DiskFull{f.Node} }},
+	{kind: "disklimit", verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
+		before: []string{"create", "write"},
+		fault: func(f Place) Fault {
+			if f.Operation == "create" {
+				return DiskLimit{f.Node, "inodes", 0}
+			}
+			if f.Strike { // it is aimed at a write that reaches into the next block
+				return DiskLimit{f.Node, "bytes", 0}
+			}
+			return DiskLimit{f.Node, "bytes", simdisk.BlockSize} // so that a large write is short
+		}},
+	{kind: "reset", verb: "reset the connection of", before: connected,
+		fault: func(f Place) Fault { return f.reset() }},
+	{kind: "stall", verb: "stall a connection of", lasts: 2 * time.Second, before: connected,
+		fault: func(f Place) Fault { return Stall(f.reset()) }},
+	{kind: "loss", verb: "drop", before: letters,
+		fault: func(Place) Fault { return Loss{Rate: choice.Always} }},
+	{kind: "duplicate", verb: "duplicate", before: letters,
+		fault: func(Place) Fault { return Duplicate{Rate: choice.Always} }},
+	{kind: "delay", verb: "delay", before: letters,
+		fault: func(Place) Fault { return Delay{Rate: choice.Always, By: Duration(time.Second)} }},
+}
+
+// reset selects the message of the operation.
+func (f Place) reset() Reset {
+	if f.Operation == "request" || f.Operation == "incoming" {
+		return Reset{Node: f.Node, When: "receives", Times: 1, Clients: true}
+	}
+	return Reset{Node: f.Node, When: "sends", Times: 1}
+}
+
+// aim returns nil if the kind cannot be aimed.
+func (f Place) aim() *aim {
+	if i := slices.IndexFunc(aims, func(a aim) bool { return a.kind == f.Then }); i >= 0 {
+		return &aims[i]
+	}
+	return nil
+}
+
+// target names the operation: "1st write in wal.Append".
+func (f Place) target() string {
+	what, in := prose.Ordinal(f.Times)+" "+f.Operation, ""
+	if f.Operation == "incoming" {
+		what += " message"
+	}
+	if f.Operation == "answer" {
+		what += " to a client"
+	}
+	if f.To != 0 {
+		what += fmt.Sprintf(" to node %v", f.To)
+	}
+	switch {
+	case f.In == "":
+	case f.Operation == "point":
+		in = fmt.Sprintf(" named %q", f.In)
+	case f.Operation == "message" || f.Operation == "incoming":
+		in = " of type " + f.In
+	case f.Operation == "request":
+		in = " from " + f.In
+	default:
+		in = " in " + f.In
+	}
+	return what + in
+}
+
+// moment says when the fault strikes.
+func (f Place) moment() string {
+	if f.After {
+		return "just after its " + f.target()
+	}
+	return "just before its " + f.target()
+}
+
+// String implements [Fault].
+func (f Place) String() string { return f.instruction() + waiting(f.Waits) }
+
+func (f Place) instruction() string {
+	verb := f.Then
+	if a := f.aim(); a != nil {
+		verb = a.verb
+	}
+	switch {
+	case f.By > 0 && f.Then == "duplicate":
+		return fmt.Sprintf("duplicate node %v's %s, with the copy %v later", f.Node, f.target(), f.By)
+	case f.By > 0:
+		return fmt.Sprintf("delay node %v's %s by %v", f.Node, f.target(), f.By)
+	case f.Lasts == 0:
+		return fmt.Sprintf("%s node %v's %s", verb, f.Node, f.target())
+	}
+	return fmt.Sprintf("%s node %v for %v, %s", verb, f.Node, f.Lasts, f.moment())
+}
+
+// prepare lets disks and kernels be watched from their start.
+func (f Place) prepare(in *Injector) {
+	switch {
+	case !f.Strike:
+		watch.AtOperations(in.world, func(*engine.Operation) {})()
+	case !f.named():
+		in.world.WatchDisks()
+	}
+}
+
+// named reports whether the operation is a message or a point, which have names in place of code locations.
+func (f Place) named() bool {
+	return f.Operation == "message" || f.Operation == "incoming" || f.Operation == "point"
+}
+
+func (f Place) inject(in *Injector) (cancel func()) {
+	entry, left := in.current, f.Times
+	cancel = watch.AtMessages(in.world, func(p *engine.Operation) {
+		wanted := p.Op == f.Operation || p.Answers && f.Operation == "answer"
+		goesElsewhere := f.To != 0 && p.OtherEnd != int(f.To)
+		if p.Node != int(f.Node) || !wanted || goesElsewhere {
+			return
+		}
+		if f.In != "" && f.In != p.Kind {
+			if here, _ := p.Where(); here != f.In {
+				return
+			}
+		}
+		if left--; left > 0 {
+			return
+		}
+		cancel()
+		f.meet(in, entry, p)
+	})
+	return cancel
+}
+
+// meet injects the fault at its operation.
+func (f Place) meet(in *Injector, entry int, p *engine.Operation) {
+	switch {
+	case f.By > 0:
+		f.setFate(in, entry, p)
+		in.counts[f.Then]++
+	case f.After:
+		p.Done = append(p.Done, func(now time.Duration) { f.strike(in, entry, now) })
+	default:
+		end := f.strike(in, entry, p.Now)
+		if f.Lasts == 0 {
+			p.Done = append(p.Done, func(time.Duration) { end() })
+		}
+	}
+}
+
+// setFate injects a fault of one message, which needs no condition of the network.
+func (f Place) setFate(in *Injector, entry int, p *engine.Operation) {
+	switch f.Then {
+	case "loss":
+		p.Fate.Lost = true
+	case "delay":
+		p.Fate.Late = time.Duration(f.By)
+	case "duplicate":
+		p.Fate.Copy = time.Duration(f.By)
+	}
+	in.hit(entry, p.Now)
+}
+
+// strike begins the fault in the middle of a handler, and returns a function that ends it early.
+func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
+	if in.healed { // while the operation blocked
+		return func() {}
+	}
+	in.current, in.ends = entry, sim.MaxTime
+	a := new(activeFault)
+	switch fault := f.aim().fault(f); fault.(type) {
+	case Crash:
+		in.world.RedrawCrashes(int(f.Node), f.Outcome)
+		a.heal = in.hold("crash", f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
+	case Kill:
+		a.heal = in.kill(f.Node, now)
+	case Stop: // a signal arrives between two handlers
+		stop := func() {
+			if !in.healed {
+				host.Of(in.world).Stop(f.Node, time.Duration(fullGrace))
+			}
+		}
+		a.heal = in.hold("stop", f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })
+	default:
+		a.heal = in.injectAs(in.effects[entry].event, fault)
+	}
+	in.hit(entry, now)
+	in.counts[f.Then]++
+	in.active = append(in.active, a)
+	if f.Lasts > 0 {
+		in.world.At(now+time.Duration(f.Lasts), func() { in.end(a) })
+	}
+	return func() { in.end(a) }
+}
+
+func (f Place) check(Shape) error {
+	a := f.aim()
+	if a == nil {
+		var kinds []string
+		for _, a := range aims {
+			kinds = append(kinds, a.kind)
+		}
+		return fmt.Errorf("then: %q: want one of %s", f.Then, strings.Join(kinds, ", "))
+	}
+	switch {
+	case !slices.Contains(slices.Concat(a.before, a.after), f.Operation):
+		return fmt.Errorf("operation: %s has no effect at %q: want one of %s", f.Then, f.Operation,
+			strings.Join(slices.Compact(sorted.From(slices.Values(slices.Concat(a.before, a.after)))), ", "))
+	case f.To != 0 && f.Operation != "send":
+		return fmt.Errorf("to: %v: want none, because %s is no send", f.To, f.Operation)
+	case f.Outcome > 0 && f.Then != "crash":
+		return fmt.Errorf("outcome: %d: want none, because %s is no crash", f.Outcome, f.Then)
+	case f.By > 0 && (f.Then != "delay" && f.Then != "duplicate" || f.Operation == "datagram"):
+		return fmt.Errorf("by: %v: want none, because it is only for a delay or duplicate of the message of a node", f.By)
+	case a.lasts > 0 && f.Lasts == 0:
+		return errors.New("lasts: missing or 0s: want 1ns to 1h")
+	case a.lasts == 0 && (f.Lasts > 0 || f.After):
+		return fmt.Errorf("lasts and after: %s affects only the operation: want neither", f.Then)
+	}
+	return nil
+}

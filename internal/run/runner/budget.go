@@ -1,0 +1,52 @@
+package runner
+
+import (
+	"seedbed.example/checkers"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/plugin/watch/figures"
+)
+
+// Budget is scenarios.Budget, which has its documentation.
+func Budget(w *engine.World, figure string, limit float64) {
+	isFirst := figures.Of(w) == nil
+	figures.Budget(w, figure, limit)
+	_, hasPhases := runOf(w)
+	if isFirst && !hasPhases { // a test runs this world by itself, and [Result.Adopt] ends the measurement
+		figures.Of(w).Begin(0)
+	}
+}
+
+// beginFigures makes the meter of the world, if it has one, measure from the beginning of the fault phase.
+func (r *run) beginFigures() {
+	meter := figures.Of(r.world)
+	if meter != nil {
+		r.whenReady(func() { meter.Begin(r.setup.Workload.Operations) })
+	}
+}
+
+// endFigures is called before the rest, whose minutes of heartbeats only some runs have.
+func (r *run) endFigures() {
+	meter := figures.Of(r.world)
+	if meter != nil {
+		meter.End(isAnswered)
+	}
+}
+
+// overruns returns a violation for each figure that is beyond its budget.
+func (r *run) overruns() (found []checkers.Violation) {
+	meter := figures.Of(r.world)
+	if meter == nil {
+		return nil
+	}
+	// A list of steps that a failure was shrunk to has lost most of its load, and so has the script that is written from it.
+	isShrunk := r.followsList() && (r.config.Script == nil || r.config.KeepLimits)
+	for _, o := range meter.Overruns() {
+		if isShrunk && figures.NeedsLoad(o.Figure) {
+			watch.Examined(r.world).Omit("the budget of " + o.Figure + ", in runs that were shrunk to a few steps")
+			continue
+		}
+		found = append(found, checkers.Violation{Checker: figures.Checker, Kind: o.Figure, Message: o.Message, Excess: o.Excess})
+	}
+	return found
+}

@@ -1,0 +1,58 @@
+package runner
+
+import (
+	"slices"
+	"time"
+
+	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/sim"
+)
+
+// awaitPrograms reports a node that halts, or a program that exits with an error, at every start, even if no client needs
+// it. It may wait for any other server, so all of them are healed first.
+func (r *run) awaitPrograms() {
+	heal := func() { r.injector.Heal(r.servers) }
+	// What Build has imposed on the servers outside the core remains.
+	if r.setup.Heal != nil && len(r.core) < len(r.servers) {
+		heal = nil
+	}
+	r.awaitNodes(heal)
+	r.awaitBackoff()
+	host.Of(r.world).AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
+}
+
+// awaitNodes runs the world until the nodes that have halted stay up, and reports one that keeps halting instead.
+func (r *run) awaitNodes(heal func()) {
+	w := r.world
+	// A node is right to refuse damaged data. A mere error of its disk has ended with the faults, and excuses nothing.
+	doubtful := func(id sim.NodeID) bool {
+		return host.Of(w).MayKeepHalting(id) && !host.Of(w).HasDamagedDisk(id) && !slices.Contains(r.setup.MayExit, id)
+	}
+	if heal == nil || !slices.ContainsFunc(r.servers, doubtful) {
+		return
+	}
+	heal()
+	healed, bound := w.Now(), min(r.patience(), sim.MaxTime/4)
+
+	const interval = 100 * time.Millisecond
+	end := min(healed+2*bound+engine.DefaultRestartAfter, sim.MaxTime)
+	for w.Now() < end && !r.over() && slices.ContainsFunc(r.servers, doubtful) {
+		w.RunFor(interval)
+		for _, id := range r.servers {
+			reason := w.HaltReason(id)
+			if reason == nil || r.over() || !doubtful(id) || lastEnding(w, id).At <= healed+bound {
+				continue
+			}
+			w.Violate("liveness", "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v%s",
+				w.Name(id), bound, reason, audience.ForAuthor("\nIf that is intended, list it in Setup.MayExit."))
+		}
+	}
+}
+
+// lastEnding returns that of a server which has halted.
+func lastEnding(w *engine.World, id sim.NodeID) host.Ending {
+	endings := host.Of(w).Endings(id)
+	return endings[len(endings)-1]
+}

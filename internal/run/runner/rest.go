@@ -1,0 +1,160 @@
+package runner
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/sim"
+	"seedbed.example/sim/choice"
+)
+
+// When the clients have what they asked for, a service may still have a retry ahead that does the same again. So most runs
+// go on for [Setup.Rest] before their last checks. They skip that time, unless they confirm another run: see skip.go,
+// restfailure.go and restpass.go.
+
+const (
+	defaultRest = 15 * time.Minute
+
+	// noRest is any negative length.
+	noRest time.Duration = -1
+
+	// restEvents is the most that a patient run spends on a rest that it expects to fail: 15 minutes of several pollers.
+	restEvents = 150_000
+)
+
+// A rest is the last phase of a run.
+type rest struct {
+	decided  bool
+	length   time.Duration // 0 if the run has none
+	whole    bool          // no [attempt.restLimit] has made it shorter
+	thorough bool          // see [series.waitForRest]
+	sampled  bool          // see [series.sampleRest]
+	earlier  time.Duration // see [series.earliestAbsence]
+
+	waiter sim.NodeID    // the client that looks again after it, or 0
+	began  time.Duration // 0 until it has
+	lasted time.Duration
+	over   bool // it has ended without a violation
+}
+
+// isCutShort reports whether a patient run has used up its events before the end of its rest.
+func (r *rest) isCutShort() bool { return r.over && r.lasted < r.length }
+
+func (r *rest) isComplete() bool { return r.over && r.whole && !r.isCutShort() }
+
+// restLength returns how long the run rests, or 0. It must not be called before the clients have made their requests.
+func (r *run) restLength() time.Duration {
+	if !r.rest.decided {
+		r.rest.decided = true
+		r.drawRest()
+	}
+	return r.rest.length
+}
+
+// plannedRest returns [Setup.Rest] or its default, which is 0 for no rest.
+func (r *run) plannedRest() time.Duration {
+	if r.setup.Rest == 0 && r.isService() {
+		return defaultRest
+	}
+	return min(max(r.setup.Rest, 0), sim.MaxTime/2)
+}
+
+// drawRest sets the length of the rest, if the run has one.
+func (r *run) drawRest() {
+	if r.setup.Rest < 0 {
+		watch.Examined(r.world).Omit("what retries, leases and jobs do after the clients have finished, since Setup.Rest is negative")
+	}
+	length := r.plannedRest()
+	if length == 0 || r.restLimit == noRest || !r.mayRest {
+		return
+	}
+
+	// Setup.Check is called only once. In the other runs it sees what has been done by the time the clients finish.
+	const none, thorough, answers = 0, 3, 4
+	answer := choice.NewStream(r.source, "rest", "after the clients").N(answers)
+	if answer == none && !r.mustRest {
+		return
+	}
+	r.rest.thorough = answer == thorough
+	if host.Of(r.world).HasMachines() { // nothing else is frozen
+		r.rest.sampled = choice.NewStream(r.source, "rest", "without freezing").N(restsPerSample) == 1
+	}
+
+	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
+	if r.isControl {
+		length = limit
+	} else if r.overtime.lasted > 0 {
+		// The time since the end of the span counts as a part of the rest. Otherwise the two would add up, and things
+		// would have to last for longer than the test has said.
+		length = max(length-(r.world.Now()-r.overtime.began), 0)
+	}
+	r.rest.length, r.rest.whole = min(length, limit), length <= limit
+	if r.setup.Rest == 0 { // so things may expire
+		r.rest.earlier = r.drawEarlierLook()
+	}
+}
+
+// drawEarlierLook returns the default rest or a part of it. The lengths shrink by a factor, down to 74 seconds.
+func (r *run) drawEarlierLook() time.Duration {
+	const lengths = 8
+	length := defaultRest
+	for range choice.NewStream(r.source, "rest", "earlier look").N(lengths) {
+		length = length * 7 / 10
+	}
+	return length
+}
+
+// AwaitRest waits until the system has come to rest, and reports false at once in a run that does not go on. Meanwhile
+// the client counts as finished. Only one may call it.
+func (c *Client) AwaitRest() bool {
+	r := c.workload.run
+	if r.restLength() == 0 {
+		return false
+	}
+	r.rest.waiter = c.ID()
+	c.process().Await("a pause until the system has come to rest", func() bool { return r.rest.over })
+	return true
+}
+
+// Rested returns for how long the run has gone on after its clients had finished.
+func (r *Result) Rested() time.Duration { return r.rest.lasted }
+
+// clientsFinished is [sim.World.ClientsFinished], apart from a client that waits for the rest.
+func (r *run) clientsFinished() bool {
+	w := r.world
+	return !slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool {
+		return w.Awaits(id) && (id != r.rest.waiter || r.rest.over)
+	})
+}
+
+// comeToRest runs the rest, if the run has one, and then the client that has waited for it.
+func (r *run) comeToRest() {
+	w := r.world
+	r.endFigures()
+	if r.over() || r.restLength() == 0 {
+		return
+	}
+	r.rest.began = w.Now()
+	if r.isHasty() {
+		r.skipUntil(w.Now() + r.rest.length)
+	} else {
+		lastEvent := w.Counts().Events + r.restEvents
+		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, w.Now()+r.rest.length)
+	}
+	r.rest.lasted = w.Now() - r.rest.began
+	if r.over() {
+		return
+	}
+	r.rest.over = true
+	if r.rest.isComplete() {
+		watch.Examined(w).Count("", evidence.Rested(r.plannedRest()), 1)
+	}
+	if r.rest.waiter != 0 {
+		w.Notify()
+		r.await(w.Now(), w.ClientsFinished, r.lastAnswer)
+	}
+}

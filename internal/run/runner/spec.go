@@ -1,0 +1,79 @@
+package runner
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"strconv"
+	"time"
+
+	"seedbed.example/internal/run/surroundings"
+	"seedbed.example/sim"
+)
+
+// A spec is what the [Setup], the [Config] and the purpose of a run say together, besides the values in the setup. The
+// phases of the run ask it, so that all ways to make a run treat a setup alike. It does not change after resolve.
+type spec struct {
+	stated      statedProfile
+	ownBound    time.Duration // of the setup, or 0
+	ownClients  int           // likewise
+	ownSpan     time.Duration // of the setup, before a parameter has replaced it
+	drawsPlan   bool          // none was given
+	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
+	stopsEarly  bool          // the run is one of a search, and no saved one
+	mayRest     bool          // it may go on when its clients have finished
+	maySkip     bool          // it may freeze its machines for most of a long wait
+
+	initialGroups [][]sim.NodeID // see [Setup.Groups]; nil without those
+}
+
+// resolve completes the setup that Build has returned, and describes the run. It sets the values of all parameters, and
+// returns an error if the setup is impossible.
+func (r *run) resolve(values Values) error {
+	s, config := &r.setup, &r.config
+	r.setLimits()
+	r.servers = r.world.Servers()
+	if s.faulty > 0 {
+		r.servers = r.servers[:s.faulty]
+	}
+	isSteered := config.Steps != nil || r.around.Script != nil
+	r.spec = spec{
+		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
+		ownBound:    s.Bound,
+		ownClients:  s.Workload.Clients,
+		ownSpan:     min(cmp.Or(s.Span, defaultSpan), sim.MaxTime),
+		drawsPlan:   config.Plan == nil,
+		wantsFaults: s.Faults != "calm",
+		stopsEarly:  config.Plan == nil && config.EventLimit == 0,
+		mayRest:     r.around.Purpose.Rests() && (!isSteered || r.mustRest),
+		maySkip:     r.around.Purpose != surroundings.Diagnosis,
+	}
+	if s.Done == nil && s.Missing != nil {
+		s.Done = func() bool { return s.Missing() == "" }
+	}
+	err := s.applyParameters(values, config.defaultProfile())
+	groups, wrongGroups := r.firstGroups()
+	r.initialGroups, r.groups = groups, groups
+	return errors.Join(err, s.checkSizes(len(r.servers)), s.check(r.servers), wrongGroups)
+}
+
+// OwnValues returns the parameters for which the setup has a value of its own, of those that say what its system must bear. It
+// is nil if there is none.
+func (r *Result) OwnValues() Values {
+	run, ok := runOf(r.World)
+	if !ok {
+		return nil
+	}
+	stated := Values{"faults": run.stated.id}
+	if run.ownBound != 0 {
+		stated["bound"] = run.ownBound.String()
+	}
+	if run.ownClients != 0 {
+		stated["clients"] = strconv.Itoa(run.ownClients)
+	}
+	maps.DeleteFunc(stated, func(_, value string) bool { return value == "" })
+	if len(stated) == 0 {
+		return nil
+	}
+	return stated
+}

@@ -1,0 +1,147 @@
+package runner
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/watch/figures"
+	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/machine"
+)
+
+// decide gives the result of a run its verdict, after the phases have ended and before the world is closed.
+func (r *run) decide(result *Result) {
+	verdict, violations := r.check()
+	result.Verdict, result.Violations = verdict, violations
+
+	var doubt reason.Reason
+	switch verdict {
+	case checkers.Unknown:
+		doubt = reason.New(reason.Undecided, cmp.Or(r.undecided, outOfTime))
+	case checkers.Violated:
+		doubt = cmp.Or(r.unsupported(violations), r.excuse(violations[0]))
+	}
+	if doubt.Exists() {
+		result.SetUnknown(doubt)
+	}
+}
+
+// outOfTime is the [Result.Reason] after a check that could not decide.
+const outOfTime = "the check could not decide: its steps are limited, and it decides more " +
+	"if there are fewer operations on one key, or if all written values differ"
+
+// check returns what the world and [Setup.Check] have found. There are violations if and only if the verdict is violated.
+func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
+	w := r.world
+	if r.setup.Check != nil && len(w.Violations()) == 0 && r.extent() != steplist.ListOnly {
+		w.CatchPanic("the check", func() { verdict, found = r.setup.Check() })
+		r.checked = true
+	}
+	verdict, found = reconcile(verdict, found)
+	if verdict == checkers.Violated && r.excusesAll(found) {
+		verdict, found, r.checkIsExcused = checkers.Holds, nil, true
+	}
+
+	// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
+	if verdict != checkers.Violated && len(w.Violations()) == 0 && r.extent() == steplist.WholeRun {
+		r.awaitPrograms()
+	}
+	if len(w.Violations()) == 0 {
+		w.CatchPanic("the description of operations", func() { addCounterexamples(found) })
+	}
+	if len(w.Violations()) > 0 {
+		return checkers.Violated, violationsOf(w)
+	}
+
+	// A wrong answer matters more than its cost. A trial of the shrinker may end before the figures do.
+	if verdict != checkers.Violated && r.extent() == steplist.WholeRun {
+		overruns := r.overruns()
+		if len(overruns) > 0 {
+			return checkers.Violated, overruns
+		}
+	}
+	return verdict, found
+}
+
+// reconcile makes the two results of a user's check agree with each other.
+func reconcile(verdict checkers.Verdict, found []checkers.Violation) (checkers.Verdict, []checkers.Violation) {
+	if len(found) > 0 {
+		return checkers.Violated, found
+	}
+	var mistake string
+	switch verdict {
+	case "", checkers.Holds:
+		return checkers.Holds, found
+	case checkers.Unknown:
+		return checkers.Unknown, found
+	case checkers.Violated:
+		mistake = "Setup.Check returned the verdict violated, without a violation"
+	default:
+		mistake = fmt.Sprintf("Setup.Check returned the verdict %q: want checkers.Holds, Violated or Unknown", verdict)
+	}
+	return checkers.Violated, []checkers.Violation{{Checker: "check", Message: mistake}}
+}
+
+// violationsOf returns the violations that have stopped a world, with their times in their messages.
+func violationsOf(w *engine.World) []checkers.Violation {
+	var all []checkers.Violation
+	for _, v := range w.Violations() {
+		message := fmt.Sprintf("at %v: %s", v.At.Round(time.Microsecond), v.Message)
+		found := checkers.Violation{Checker: v.Checker, Kind: v.Kind, About: v.About, Message: message}
+		if v.Checker == figures.Checker { // a budget stops a run only if that is far beyond it
+			found.Excess = figures.MostExcess
+		}
+		all = append(all, found)
+	}
+	return all
+}
+
+// addCounterexamples appends the operations of a counterexample to each message that is a single line.
+func addCounterexamples(found []checkers.Violation) {
+	for i := range found {
+		v := &found[i]
+		if v.Counterexample != nil && !strings.Contains(v.Message, "\n") {
+			v.Message += v.Counterexample.Lines()
+		}
+	}
+	omitRepeatedLines(found)
+}
+
+// omitRepeatedLines removes the operations from the message of a violation if those of the
+// one before are the same.
+func omitRepeatedLines(found []checkers.Violation) {
+	lines := ""
+	for i := range found {
+		c := found[i].Counterexample
+		switch {
+		case c == nil:
+		case c.Lines() == lines:
+			found[i].Message = strings.TrimSuffix(found[i].Message, lines)
+		default:
+			lines = strings.TrimSuffix(c.Lines(), "\n  "+c.Confirmation)
+		}
+	}
+}
+
+// unsupported returns a reason if the violations come from a limit of the simulation, and say nothing about the code.
+func (r *run) unsupported(found []checkers.Violation) reason.Reason {
+	for _, v := range found {
+		if reason.Kind(v.Checker) == reason.Unsupported {
+			return reason.New(reason.Unsupported, v.Checker+": "+v.Message)
+		}
+	}
+	if !host.Of(r.world).HasMachines() {
+		return reason.Reason{}
+	}
+	doubt := machine.Doubt(found[0].Checker + ": " + found[0].Message)
+	if doubt == "" {
+		return reason.Reason{}
+	}
+	return reason.New(reason.Unsupported, doubt)
+}

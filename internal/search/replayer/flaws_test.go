@@ -1,0 +1,66 @@
+package replayer_test
+
+import (
+	"testing"
+
+	"seedbed.example/checkers"
+	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/store"
+	"seedbed.example/scenarios"
+)
+
+func storedFailure(t testing.TB, flaw string) *store.Repro {
+	t.Helper()
+	repro, err := store.OpenRepro("../../../examples/flaws/testdata/" + flaw + store.ReproSuffix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return repro
+}
+
+func TestStoredFailureOfEachFlawPassesOnlyWithItsFix(t *testing.T) {
+	for _, flaw := range flaws.All {
+		repro := storedFailure(t, flaw.Name)
+		flawed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Flawed).Inner())
+		if flawed.Result.Verdict != checkers.Violated {
+			t.Errorf("%s: with the flaw, the file %s", flaw.Name, flawed.Conclusion())
+		}
+		fixed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
+		if !fixed.Passes() {
+			t.Errorf("%s: with the fix, got %s %v %s", flaw.Name, fixed.Result.Verdict, fixed.Result.Violations, fixed.Result.Reason)
+		}
+	}
+}
+
+func BenchmarkFixedFailures(b *testing.B) {
+	var repros []*store.Repro
+	var fixed []*runner.Scenario
+	for _, flaw := range flaws.All {
+		repro := storedFailure(b, flaw.Name)
+		repros, fixed = append(repros, repro), append(fixed, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
+	}
+
+	b.Run("100 seeds", func(b *testing.B) {
+		for b.Loop() {
+			for _, s := range fixed {
+				for seed := range uint64(100) {
+					if _, err := s.Run(b.Context(), runner.Config{Seed: seed, Mixed: true}); err != nil {
+						b.Fatal(err)
+					}
+				}
+			}
+		}
+	})
+	b.Run("saved failure", func(b *testing.B) {
+		for b.Loop() {
+			for i, repro := range repros {
+				replay, err := replayer.Renew(b.Context(), repro, replayer.Options{Scenario: fixed[i]})
+				if err != nil || !replay.Passes() {
+					b.Fatalf("%s: %v, %+v", repro.Scenario, err, replay)
+				}
+			}
+		}
+	})
+}
