@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"seedbed.example/internal/base/atomicfile"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/export"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/printer"
@@ -103,7 +102,7 @@ func commandsFor(r *runner.Result, file string) []string {
 	}
 	replay := self() + " replay " + quote(file)
 	lines := []string{"Replay:   " + replay, "Explain:  " + replay + " --explain", "Picture:  " + self() + " view " + quote(file)}
-	if r != nil && r.General() && !host.Of(r.World).HasMachines() {
+	if r != nil && r.General() && !r.Inventory().Machines {
 		lines = append(lines, fmt.Sprintf("As a test: %s --test %s_%d_test.go", replay, r.Scenario, r.Config.Seed))
 	}
 	return lines

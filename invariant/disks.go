@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -51,7 +52,7 @@ func (c *checker) disksOf(server sim.NodeID) *serverDisks {
 		}
 		c.servers[server] = &serverDisks{impossible: why != ""}
 	}
-	disks, release := c.servers[server], c.world.NextVersion(server)
+	disks, release := c.servers[server], versions.Next(c.world.World, server)
 	if disks.release != release { // its second nodes are those of another version
 		*disks = serverDisks{impossible: disks.impossible, release: release}
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/choice"
 )
@@ -107,7 +108,7 @@ type Ending struct {
 // after a crash, and still object to one after a graceful stop.
 func (w *World) Endings(id NodeID) []Ending {
 	var all []Ending
-	for _, e := range w.host().Endings(id) {
+	for _, e := range life.Of(w.engine(), id).Endings() {
 		all = append(all, Ending(e))
 	}
 	return all

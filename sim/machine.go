@@ -6,6 +6,9 @@ import (
 	"os"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/realcode/host"
 )
 
@@ -91,7 +94,7 @@ func (w *World) ClientProgram(name string, c Command) NodeID {
 
 // SetVersion chooses which of a server's commands or versions, counted from 0, its next start and all later ones run. The
 // code that is running is not affected. To upgrade a server, call SetVersion, [World.Stop] and [World.Restart].
-func (w *World) SetVersion(id NodeID, version int) { w.host().SetVersion(id, version) }
+func (w *World) SetVersion(id NodeID, version int) { versions.SetNext(w.engine(), id, version) }
 
 // Signal sends a signal, such as [os.Interrupt] or [syscall.SIGHUP], to the program of a machine. The program gets it
 // through package os/signal. Otherwise it has the effect that it has on a Go program on Linux. A program that dies of a
@@ -106,7 +109,7 @@ func (w *World) Signal(id NodeID, signal os.Signal) { w.host().Signal(id, signal
 //
 // Stopping a node that is down cancels its restart. A node with versions is killed instead, and any other node that is
 // no machine crashes.
-func (w *World) Stop(id NodeID, grace time.Duration) { w.host().Stop(id, grace) }
+func (w *World) Stop(id NodeID, grace time.Duration) { life.Of(w.engine(), id).Stop(grace) }
 
 // AwaitPrograms checks that no program of a machine keeps exiting with an error. Call it at the end of a run, as
 // package scenarios does. If a program has exited so, AwaitPrograms calls heal, which must end all faults. It then runs
@@ -133,7 +136,7 @@ func (w *World) Repeat() bool { return w.host().Repeat() }
 
 // Points returns the points that the programs of machines reach, for faults: see [Env.Point].
 // It returns nil if there are no machines.
-func (w *World) Points() []string { return w.host().Points() }
+func (w *World) Points() []string { return ability.Points(w.engine()) }
 
 // Run calls f in a program on the machine of the process, and waits until f returns. F may use the
 // network and any library, as programs of [World.Machine] can, but not the process.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
+	versioning "seedbed.example/internal/plugin/versions"
 )
 
 // A Version is one release of a server's code: see [World.AddVersions].
@@ -33,18 +33,18 @@ func (w *World) AddVersions(name string, versions ...Version) NodeID {
 	if len(versions) == 0 {
 		panic(fmt.Sprintf("sim: AddVersions(%q) has no version: want at least one", name))
 	}
-	var inner []host.Version
+	var inner []versioning.Version
 	for i, v := range versions {
 		hasCodec := versions[0].Encode != nil
 		if v.New == nil || (v.Encode != nil) != hasCodec || (v.Decode != nil) != hasCodec {
 			panic(fmt.Sprintf("sim: AddVersions(%q): version %d lacks a function: want New, and Encode and Decode in all versions or in none",
 				name, i))
 		}
-		inner = append(inner, host.Version{
+		inner = append(inner, versioning.Version{
 			New: func() engine.Node { return v.New() }, Messages: v.Messages, Encode: v.Encode, Decode: v.Decode,
 		})
 	}
 	id := w.AddNode(name, versions[0].New)
-	w.host().AddVersions(id, inner)
+	versioning.AddNodes(w.engine(), id, inner)
 	return id
 }

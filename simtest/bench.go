@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/plugin/watch/figures"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"

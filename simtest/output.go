@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/search/executor"
 )
 

@@ -13,7 +13,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/shrinker"
@@ -54,7 +53,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	// The explanation needs one more run. If that is impossible, the report goes without it.
 	account := described(c.Result)
 	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c, account), command, savedLine(c))
-	if host.Of(c.Result.World).HasMachines() && executor.Blocked() != nil {
+	if c.Result.Inventory().Machines && executor.Blocked() != nil {
 		t.Error(brief)
 		p.noteFailure(account, what, command)
 		return

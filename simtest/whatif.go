@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/search/replayer"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/whatif"

@@ -11,7 +11,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/audience"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/testwriter"
@@ -19,7 +18,7 @@ import (
 
 // writeTestLine returns the line of a report that says how to write its run as a test, or "". File has that run.
 func (p *property) writeTestLine(r *runner.Result, file string) string {
-	if p.draw != nil || host.Of(r.World).HasMachines() || invoked().container != nil || audience.IsLearner() {
+	if p.draw != nil || r.Inventory().Machines || invoked().container != nil || audience.IsLearner() {
 		return ""
 	}
 	isPunctuation := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) }

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 )
 
@@ -202,7 +203,7 @@ func (t *transport) invoke(request *http.Request) (end func(*http.Response, erro
 func (t *transport) recordsRequests() bool {
 	w := worldOf(t.process)
 	client := w.Client(t.process.ID())
-	driver := w.Surroundings().Driver
+	driver := surroundings.Of(w.World).Driver
 	if client == 0 || driver != nil && !driver.RecordsRequests() {
 		return false
 	}

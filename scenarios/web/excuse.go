@@ -4,14 +4,16 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/sabotage"
+	"seedbed.example/internal/run/surroundings"
 )
 
 // An ending is that of a server, as it counts for the promise of the service.
 type ending struct {
-	host.Ending
+	life.Ending
 	hung   bool // it was killed because it had not used its 30 seconds to shut down
 	gaveUp bool // it has exited with an error, which counts as a kill
 }
@@ -23,12 +25,12 @@ const gracePeriod = 30 * time.Second
 func (l *workload) allEndings() (all []ending) {
 	w := l.world
 	for _, id := range w.Servers() {
-		for _, e := range w.Endings(id) {
+		for _, e := range life.Of(w.World, id).Endings() {
 			gaveUp := e.How == "exit" && e.Err != nil
 			if gaveUp { // it has had no more time than after a kill
 				e.How = "kill"
 			}
-			hung := w.GraceSpent(id, e) >= gracePeriod && !w.Surroundings().Driver.HasInjected(delays...)
+			hung := w.GraceSpent(id, e) >= gracePeriod && !surroundings.Of(w.World).Driver.HasInjected(delays...)
 			all = append(all, ending{e, hung, gaveUp})
 		}
 	}
@@ -57,7 +59,7 @@ func (s *session) noteEndings() {
 	}
 	s.count("", evidence.MayEnd)
 	for _, id := range c.Unreliable() {
-		if s.Survives == "stop" && w.Versions(id) == 0 && w.Database(int(id)) == nil {
+		if s.Survives == "stop" && versions.Count(w.World, id) == 0 && w.Database(int(id)) == nil {
 			w.Examined.Omit("stops of " + w.Name(id) + ", since only servers that World.MachineWith or World.Program has added get SIGTERM")
 		}
 	}
@@ -98,7 +100,7 @@ func (l *workload) endedBadlySince(t time.Duration) bool {
 // disksAreSabotaged reports whether the crashes of the run are those with which a saboteur replaces disks. The test is
 // meant to notice that.
 func (l *workload) disksAreSabotaged() bool {
-	kind := l.world.Surroundings().Sabotage
+	kind := surroundings.Of(l.world.World).Sabotage
 	return kind == sabotage.Wipe || kind == sabotage.OldDisk
 }
 

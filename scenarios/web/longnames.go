@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 )
 
 // In a run with [faults.LongValues], names are padded. If the service limits their length, each operation creates
@@ -18,7 +19,7 @@ const paddingLetters = "bcdfghjklnpqrsvwxz"
 // learnNameLimit halves the length of names until the service accepts one. No fault has begun yet, so an error is a refusal.
 func (s *session) learnNameLimit() {
 	w := s.world
-	driver := w.Surroundings().Driver
+	driver := surroundings.Of(w.World).Driver
 	if driver == nil {
 		return
 	}

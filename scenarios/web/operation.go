@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -28,7 +29,7 @@ func invoke(p *sim.Process, request runner.Request) operation {
 func (o operation) fail(err error) {
 	p := o.process
 	engine.Invocation(o.Operation).End(outcomeOf(err), abbreviate(err.Error()))
-	driver := worldOf(p).Surroundings().Driver
+	driver := surroundings.Of(worldOf(p).World).Driver
 	if driver != nil {
 		driver.NoteError(o.request, err)
 	}

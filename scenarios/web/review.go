@@ -73,7 +73,7 @@ type brief struct {
 
 // joinReview reads the brief of the run, if it has one.
 func (l *workload) joinReview() {
-	around := l.world.Surroundings()
+	around := surroundings.Of(l.world.World)
 	b, ok := around.Brief.(*brief)
 	// A candidate of the shrinker gets no review, and must tell late from lost by itself.
 	l.thorough = ok || around.Purpose == surroundings.Candidate

@@ -15,8 +15,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
@@ -143,7 +143,7 @@ func holdsInCloud(t *testing.T, s *runner.Scenario) {
 		if r.Verdict != checkers.Holds {
 			t.Fatalf("seed %d: %s %v under\n%v", seed, r.Verdict, r.Violations, r.Plan)
 		}
-		struck = struck || host.Of((*engine.World)(r.World)).NeedsTimeouts()
+		struck = struck || guests.Of((*engine.World)(r.World)).NeedsTimeouts()
 	}
 	if !struck {
 		t.Error("no connection has died, and no address has changed")

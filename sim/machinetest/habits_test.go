@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
@@ -200,7 +200,7 @@ func TestServiceMayTakeItsWholeGracePeriod(t *testing.T) {
 			s.Survives = "stop"
 			return s.Setup(w)
 		})
-		if endings := host.Of(r.World).Endings(1); kindOf(r) != test.end || len(endings) != 1 || endings[0].How != test.ending {
+		if endings := life.Of(r.World, 1).Endings(); kindOf(r) != test.end || len(endings) != 1 || endings[0].How != test.ending {
 			t.Errorf("%+v: got %s, %v, %+v", test, kindOf(r), r.Violations, endings)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
@@ -100,7 +101,7 @@ func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
 				t.Errorf("%s, seed %d: %v %s", s.ID, seed, r.Violations, r.Reason)
 			}
 			plain := mustRun(t, s, runner.Config{Seed: seed, Plan: r.PlainPlan()})
-			got, want := fmt.Sprint(host.Of(plain.World).Endings(1), plain.Answered), fmt.Sprint(host.Of(r.World).Endings(1), r.Answered)
+			got, want := fmt.Sprint(life.Of(plain.World, 1).Endings(), plain.Answered), fmt.Sprint(life.Of(r.World, 1).Endings(), r.Answered)
 			if got != want {
 				t.Errorf("%s, seed %d: the plain plan has the endings and answers %s, want %s", s.ID, seed, got, want)
 			}
@@ -110,7 +111,7 @@ func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
 
 func TestNoFaultAimsAtTheDiskOfAStockServer(t *testing.T) {
 	s := scenarios.New("stock", func(w *sim.World) scenarios.Setup {
-		host.Of((*engine.World)(w)).SetStock(w.Machine("notes", nameLog{bug: "keeps a torn write"}.serve))
+		ability.Grant((*engine.World)(w), w.Machine("notes", nameLog{bug: "keeps a torn write"}.serve), ability.Stock)
 		w.Machine("other", nameLog{}.serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
 	}).Inner()

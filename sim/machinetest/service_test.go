@@ -14,9 +14,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/dev/slow"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
@@ -156,7 +156,7 @@ func TestPromiseLimitsTheFaults(t *testing.T) {
 		var got []string
 		least := uint64(slow.Or(12, 200))
 		for seed := uint64(0); seed < least || seed < 200 && len(got) < len(want); seed++ {
-			for _, e := range host.Of(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}).World).Endings(1) {
+			for _, e := range life.Of(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}).World, 1).Endings() {
 				if e.How != "exit" && !slices.Contains(got, e.How) {
 					got = append(got, e.How)
 				}

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/realcode/pgserver"
 )
 
 // commit lets a backend go on that has waited for the disk, unless a fault comes first.
 func (n *node) commit(s *session) {
 	s.written = false // a crash at this point is one before the commit
-	n.env.Point(host.DatabasePoints[0])
+	n.env.Point(ability.BeforeCommit)
 	n.countForLosses(s)
 	f := s.losing
 	if f != nil && !f.after {
@@ -53,7 +53,7 @@ func (n *node) committed(s *session, writes pgserver.Writes) {
 		n.lose(s, f, "after its commit, which has succeeded but is never acknowledged")
 	}
 	n.checkInvariants()
-	n.env.Point(host.DatabasePoints[1])
+	n.env.Point(ability.AfterCommit)
 }
 
 func (n *node) lose(s *session, f *commitLoss, when string) {

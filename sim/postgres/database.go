@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 )
 
@@ -71,7 +72,7 @@ func (d *Database) prepare(url string, o *Options) (err error) {
 	if slices.ContainsFunc(d.world.Servers(), func(id sim.NodeID) bool { return d.world.Name(id) == d.address.host }) {
 		return fmt.Errorf("the world has a server called %s already: want another host in the URL", d.address.host)
 	}
-	config, err := o.config(d.address, d.world.Surroundings().Origin)
+	config, err := o.config(d.address, surroundings.Of(d.world.World).Origin)
 	if err != nil {
 		return err
 	}

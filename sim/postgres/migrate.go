@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/internal/realcode/pgwire"
@@ -85,8 +86,8 @@ func (m *migration) panicked() bool {
 // run follows one start of the program.
 func (m *migration) run() error {
 	w := m.world
-	earlier := len(w.Endings(m.program))
-	running := func() bool { return len(w.Endings(m.program)) == earlier }
+	earlier := len(life.Of(w.World, m.program).Endings())
+	running := func() bool { return len(life.Of(w.World, m.program).Endings()) == earlier }
 	var definitions uint64
 	changed := w.Now()
 	for running() && w.Now() < changed+quietTime && len(w.Violations()) == 0 {
@@ -110,13 +111,13 @@ func (m *migration) run() error {
 		return errors.New(m.loginProblem())
 	case len(w.Violations()) > 0:
 		return m.failed(w.Violations()[0].Message)
-	case !running() && w.Endings(m.program)[earlier].Err != nil:
-		return m.failed(fmt.Sprintf("%v\n%s", w.Endings(m.program)[earlier].Err, w.LastOutput(int(m.program))))
+	case !running() && life.Of(w.World, m.program).Endings()[earlier].Err != nil:
+		return m.failed(fmt.Sprintf("%v\n%s", life.Of(w.World, m.program).Endings()[earlier].Err, w.LastOutput(int(m.program))))
 	case m.begun == 0:
 		return m.timedOut()
 	}
 	// It may give up a lease, or leave a list of members. Whether it stops well is for the runs to find.
-	w.Stop(m.program, migrationGrace)
+	life.Of(w.World, m.program).Stop(migrationGrace)
 	w.RunWhile(running, w.Now()+2*migrationGrace)
 	return nil
 }

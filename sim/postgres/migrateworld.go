@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"seedbed.example/internal/realcode/pgserver"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 )
 
@@ -21,7 +22,7 @@ var needingOthers sync.Map
 // acquireMigrated gets a server whose database a program has migrated.
 func (d *Database) acquireMigrated(config pgserver.Config, program sim.Command) error {
 	w := d.world
-	idWithOthers := config.MigrateID + " among the servers of " + w.Surroundings().Origin
+	idWithOthers := config.MigrateID + " among the servers of " + surroundings.Of(w.World).Origin
 	_, needsOthers := needingOthers.Load(idWithOthers)
 	if !needsOthers || !w.CanRebuild() {
 		config.Simulate = func(server *pgserver.Server) error {

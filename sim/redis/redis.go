@@ -23,6 +23,7 @@ import (
 	"testing/fstest"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
@@ -44,7 +45,7 @@ func AddSentinel(w *sim.World, name string, settings ...string) sim.NodeID {
 
 func add(w *sim.World, name string, c sim.Command) sim.NodeID {
 	id := w.Program(name, c)
-	host.Of((*engine.World)(w)).SetStock(id)
+	ability.Grant((*engine.World)(w), id, ability.Stock)
 	return id
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/invariant"
 	"seedbed.example/sim"
@@ -78,7 +78,7 @@ func addTautology(w *sim.World, _ *runner.Setup) {
 // addEqualVersions gives each state machine two versions of its code, between which messages arrive as they are.
 func addEqualVersions(w *sim.World, _ *runner.Setup) {
 	var sent []sim.Message
-	version := host.Version{
+	version := versions.Version{
 		Encode: func(m sim.Message) ([]byte, error) {
 			sent = append(sent, m)
 			return strconv.AppendInt(nil, int64(len(sent)-1), 10), nil
@@ -91,8 +91,8 @@ func addEqualVersions(w *sim.World, _ *runner.Setup) {
 	inner := (*engine.World)(w)
 	for _, id := range w.Servers() {
 		version.New = inner.Actor(id).NewNode
-		if version.New != nil && !host.Of(inner).HasNodeVersions(id) {
-			host.Of(inner).AddVersions(id, []host.Version{version, version})
+		if version.New != nil && !versions.OfNode(inner, id) {
+			versions.AddNodes(inner, id, []versions.Version{version, version})
 		}
 	}
 }

@@ -5,10 +5,10 @@ package record
 import (
 	"slices"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record/sketch"
-	"seedbed.example/internal/realcode/console"
 )
 
 // A Recorder has what reports need of one run, besides its trace.

@@ -25,6 +25,7 @@ import (
 	"seedbed.example/internal/realcode/native"
 	"seedbed.example/internal/realcode/overlay"
 	"seedbed.example/internal/realcode/releases"
+	"seedbed.example/internal/run/guests"
 )
 
 // A Source is a main package and how it is built, or a native program: see sim.Command.
@@ -38,7 +39,7 @@ type Source struct {
 
 // A Binary is a program that was built to run as a child.
 type Binary struct {
-	Build
+	guests.Build
 	Name   string          // that go build gives it, or the path of a native program
 	Native *native.Program // nil for a Go program; otherwise the file is the stub
 
@@ -73,7 +74,7 @@ var built struct {
 type buildKey struct {
 	Source
 	debug    bool
-	withoutC string // see Options.WithoutC
+	withoutC string // see surroundings.Processes.WithoutC
 }
 
 // Build returns the binary of a source. It runs the go command once in each process.
@@ -150,7 +151,7 @@ func builderOf(ctx context.Context, s Source) (*builder, error) {
 
 func (b *builder) build(key buildKey) (*Binary, error) {
 	target, tags := b.target, b.tags
-	binary := &Binary{Build: Build{Package: b.sources.importPath, Sources: b.sources.hash}, coverDirectory: coverDirectory()}
+	binary := &Binary{Build: guests.Build{Package: b.sources.importPath, Sources: b.sources.hash}, coverDirectory: coverDirectory()}
 	binary.Name = executableName(binary.Package)
 	flags, err := b.testFlags(binary)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/realcode/gobuild"
 	"seedbed.example/internal/realcode/overlay"
 )

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/base/console"
 )
 
 // coverDirectory returns where go test collects the coverage of this test, "" if it does not.

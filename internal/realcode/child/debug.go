@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/base/console"
 )
 
 // debuggerDone is closed when the debugger has ended.

@@ -5,7 +5,6 @@ package crashloop
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -70,9 +69,3 @@ func (r *Record) Looping(now, restartAfter time.Duration) bool {
 	const leastExits = 3
 	return r.Failures >= leastExits && now-r.Last.At <= 2*(restartAfter+r.Last.lasted)
 }
-
-// StaysUp ends the name of the situation of each program. Saved hunts have these names as keys.
-const StaysUp = " stays up"
-
-// MachineOf returns the machine that such a situation is about.
-func MachineOf(situation string) (name string, ok bool) { return strings.CutSuffix(situation, StaysUp) }

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/gocmd"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/realcode/overlay"
 )
 

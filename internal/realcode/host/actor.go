@@ -1,15 +1,16 @@
 package host
 
 import (
-	"time"
-
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/life"
 )
 
 // An actor is what the host knows of a server or client. In a world with machines it is the [engine.Guest] of each.
 type actor struct {
 	*engine.Actor
-	host *Host
+	host   *Host
+	server *life.Server
 
 	start    func()          // starts the process of a machine; nil for other actors
 	program  program         // of a machine, or of a process that has called Run or Exec; nil without a kernel
@@ -20,21 +21,13 @@ type actor struct {
 	api      API             // nil unless it stands in for an outside API
 
 	commands []Command // the versions of its program, if it has any
-	nodes    []Version // the versions of its state machine, if it has any
-	version  int       // that starts next
-	age      int       // without versions of its own: how far its last message was behind the newest one of its receiver
 	tool     *tool     // runs in place of them, if it is not nil
 	mayExit  bool      // see [Host.ExpectStarts]
-	stock    bool      // see [Host.SetStock]
 
-	endings  []Ending // of its earlier starts
-	over     bool     // its latest start is among those
 	overruns []overrun
-	stopEnds time.Duration // see [Host.StopsEnd]
-	remains  *remains      // see keptRemains
+	remains  *remains // see keptRemains
 
 	// Its faults.
-	saboteur
 	lookups     lookups // of its name
 	addressing  addressing
 	preemptions preemptions // of its goroutines
@@ -44,7 +37,7 @@ type actor struct {
 // actors returns all, in the order of their IDs.
 func (w *Host) actors() []*actor {
 	for _, added := range w.Actors()[len(w.known):] {
-		w.known = append(w.known, &actor{Actor: added, host: w})
+		w.known = append(w.known, &actor{Actor: added, host: w, server: life.Of(w.World, added.ID())})
 	}
 	return w.known
 }
@@ -57,7 +50,19 @@ func (w *Host) addServer(name string, start func(*actor)) *actor {
 	a := w.actor(w.AddGuest(name).ID())
 	a.Guest = a
 	a.start = func() { start(a) }
+	a.runRealCode()
 	return a
+}
+
+// ofMachines are the abilities that the simulated Linux gives to the code on it.
+const ofMachines = ability.Connect | ability.CallSystem | ability.RunThreads
+
+// runRealCode tells the simulator that the actor has software.
+func (a *actor) runRealCode() {
+	a.server.Software = software{a}
+	if a.host.machines { // a piped program has a kernel too, but the world sees only its messages
+		ability.Grant(a.host.World, a.ID(), ofMachines)
+	}
 }
 
 // booted is called when the actor is up, before its code starts.
@@ -68,7 +73,6 @@ func (a *actor) booted() {
 	if a.program != nil { // the new process gets its kernel
 		a.lives.previous, a.program = a.program, nil
 	}
-	a.over = false
 	a.acquireAddress()
 }
 
@@ -106,14 +110,4 @@ func (a *actor) EndProcess() { a.program.end() }
 func (a *actor) PowerOff() {
 	a.program.kill()
 	a.program = nil
-}
-
-// Waiting is [engine.World.Waiting], which for a program describes the goroutines that wait for a mutex.
-func (w *Host) Waiting(id engine.NodeID) string {
-	if program, ok := w.actor(id).program.(interface{ blocked() string }); ok {
-		if in := program.blocked(); in != "" {
-			return in
-		}
-	}
-	return w.World.Waiting(id)
 }

@@ -108,11 +108,6 @@ func (w *Host) commandsHave(address subnet.Address) bool {
 	return false
 }
 
-// KeptAddress reports whether a fault has spared a server because its address is static.
-func (w *Host) KeptAddress(node engine.NodeID) bool {
-	return w.actor(node).addressing.kept
-}
-
 // IsFormerAddress reports whether an address is one that a server had before [Host.MoveName].
 func (w *Host) IsFormerAddress(ip netip.Addr) bool {
 	_, former := w.addresses.former[subnet.Of(ip)]

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/sim/choice"
@@ -13,11 +15,8 @@ import (
 
 // This file has the worlds that prepare something for all runs, such as a migrated database.
 
-// preparation is what a world knows of those.
+// preparation is what a world of [Host.Rebuilt] knows about itself.
 type preparation struct {
-	builder func(*engine.World) // the function that is building this world; nil at other times
-
-	// These are set in a world of [Host.Rebuilt].
 	purpose   any
 	dormant   map[engine.NodeID]bool // servers that start when a machine first sends them a packet
 	lastWoken time.Duration          // when the latest of them has; never if none
@@ -28,6 +27,7 @@ type preparation struct {
 func (w *Host) Aside(choices choice.Source, f func(*Host) error) error {
 	return w.withOtherWorld(choices, func(other *Host) error {
 		other.machines, other.ended = true, true // so that it neither begins nor ends the use of machines
+		ability.Announce(other.World, ofMachines)
 		other.subscribe(engine.Switching)
 		return f(other)
 	})
@@ -37,6 +37,7 @@ func (w *Host) withOtherWorld(choices choice.Source, f func(*Host) error) (err e
 	world := engine.NewWorld(engine.Options{Choices: choices, Context: w.Context()})
 	world.UseMonitor(w.Monitor())
 	watch.Start(world)
+	life.Start(world)
 	other := Start(world)
 	other.surroundings.Watch, other.surroundings.Processes.New = w.surroundings.Watch, true
 	other.preparation.lastWoken = engine.Never
@@ -53,12 +54,9 @@ func (w *Host) withOtherWorld(choices choice.Source, f func(*Host) error) (err e
 	return f(other)
 }
 
-// SetBuilder says which function is building the world, or with nil that it has returned.
-func (w *Host) SetBuilder(build func(*engine.World)) { w.preparation.builder = build }
-
 // CanRebuild reports whether [Host.Rebuilt] may be called.
 func (w *Host) CanRebuild() bool {
-	return w.preparation.builder != nil && w.Counts().Events == 0
+	return w.surroundings.Rebuild != nil && w.Counts().Events == 0
 }
 
 // Rebuilt is like [Host.Aside], but the function that is building this world builds the other one too. Its clients
@@ -77,7 +75,8 @@ func (w *Host) Rebuilt(choices choice.Source, purpose any, f func(*Host) error) 
 	return w.withOtherWorld(choices, func(other *Host) error {
 		other.surroundings.Origin, other.surroundings.AllVariables = w.surroundings.Origin, true
 		other.preparation.purpose = purpose
-		w.preparation.builder(other.World)
+		other.surroundings.IsAuxiliary = true
+		w.surroundings.Rebuild(other.World)
 
 		other.Unschedule(other)
 		other.preparation.dormant = make(map[engine.NodeID]bool)

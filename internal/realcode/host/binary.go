@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/versions"
 )
 
 // Program adds a server that runs the binary of a main package, and starts it.
@@ -19,12 +20,12 @@ func (w *Host) Program(name string, c Command, otherVersions ...Command) engine.
 		a.program.call(nil)
 	})
 	a.commands = commands
+	versions.Declare(w.World, a.ID(), len(commands))
 	return a.ID()
 }
 
-// Ended says that the program of a server has exited with 0, or returns "".
-func (w *Host) Ended(id engine.NodeID) string {
-	a := w.actor(id)
+// endedWell says that the program of a server has exited with 0, or returns "".
+func (a *actor) endedWell() string {
 	isBinary := a.command() != nil && a.command().program() != ""
 	if !a.Up || !isBinary || a.tool != nil || !a.lives.Ended {
 		return ""

@@ -35,7 +35,7 @@ func (w *Host) build(c *Command) *child.Binary { return w.buildWith(c, false) }
 func (w *Host) buildWith(c *Command, race bool) *child.Binary {
 	if w.children == nil {
 		w.surroundings.Output.End()
-		w.children = &child.Run{Options: w.surroundings.Processes}
+		w.children = &child.Run{Processes: w.surroundings.Processes}
 		w.watch().Children.Store(w.children)
 		w.releaseChildren = child.Keep()
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/realcode/assertion"
 )
 
@@ -33,7 +34,7 @@ func (a *actor) command() *Command {
 	if len(a.commands) == 0 {
 		return nil
 	}
-	return &a.commands[a.version]
+	return &a.commands[versions.Next(a.host.World, a.ID())]
 }
 
 // environment returns the environment of a command on a machine: that of a container, and Env, which takes precedence.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/tcp"
 )
@@ -68,9 +69,6 @@ type Statement struct {
 // SQL is the name of the notes of a database.
 const SQL = "sql"
 
-// DatabasePoints are the points that a database reaches for each transaction that has written.
-var DatabasePoints = []string{"commit", "commit done"}
-
 // Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
 func (w *Host) Prepare(f func() error) {
 	w.addMachine()
@@ -92,7 +90,9 @@ func (w *Host) LastOutput(node int) string {
 
 // SetDatabase says that a node is a database.
 func (w *Host) SetDatabase(node int, d Database) {
-	w.actor(engine.NodeID(node)).database = d
+	a := w.actor(engine.NodeID(node))
+	a.database, a.server.SnapshotData = d, d.Snapshot
+	ability.Grant(w.World, a.ID(), ability.Commit|ability.Connect)
 }
 
 // Database returns the database that a node is, or nil.

@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/realcode/child"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/surroundings"
 )
 
@@ -26,16 +27,15 @@ type Host struct {
 	Examined *watch.Examination // of the world
 	Calls    bool               // the trace has the system calls of machines, in place of their requests
 
-	surroundings surroundings.Run
+	surroundings *surroundings.Run
 	known        []*actor         // by ID, from 1: see [Host.actors]
 	subscribed   engine.EventKind // the events that it intercepts so far
 
 	// The machines in this process.
-	machines       bool              // there are some
-	ended          bool              // the world is closed, if there are machines
-	isolation      machine.Isolation // see [Host.Repeat]
-	noMachines     error             // see [Host.NoMachines]
-	machineOffered bool              // see [Host.MachineHasOffered]
+	machines   bool              // there are some
+	ended      bool              // the world is closed, if there are machines
+	isolation  machine.Isolation // see [Host.Repeat]
+	noMachines error             // see [Host.Err]
 
 	// The programs in child processes.
 	children        *child.Run // nil if there is none
@@ -55,10 +55,11 @@ type Host struct {
 	recorded  recorded
 }
 
-// Start gives a new world its host, after [watch.Start].
+// Start gives a new world its host, after [watch.Start] and [life.Start].
 func Start(w *engine.World) *Host {
-	h := &Host{World: w, Examined: watch.Examined(w)}
+	h := &Host{World: w, Examined: watch.Examined(w), surroundings: surroundings.Of(w)}
 	w.Attach(h)
+	guests.Attach(w, guests.Host{Supervisor: h, Witness: h, Shortcuts: h})
 	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.DiskCrashed | engine.Faulted | engine.Violating |
 		engine.Finishing | engine.Closed)
 	if assertion.Active() {
@@ -96,12 +97,14 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 	case engine.Arriving:
 		return w.arrives(e.Packet.Ref)
 	case engine.Booting:
-		return !w.actor(e.Actor.ID()).mayBoot()
+		return w.actor(e.Actor.ID()).tool.holdsBack()
 	case engine.Booted:
 		w.actor(e.Actor.ID()).booted()
 	case engine.Died:
 		a := w.actor(e.Actor.ID())
-		a.noteDeath(e.Time, e.Name)
+		if a.server.Software != nil {
+			a.noteDeath(e)
+		}
 		a.releaseAddress()
 	case engine.DiskCrashed:
 		w.actor(e.Actor.ID()).keepCrashedDisk(e.Time)
@@ -131,9 +134,26 @@ func (w *Host) close() {
 	}
 }
 
-// Evidence returns what the checks of the world have examined.
-func (w *Host) Evidence() evidence.Evidence {
-	all := w.Examined.Sum()
-	w.addSlowdowns(&all)
+// AddEvidence implements [guests.Witness].
+func (w *Host) AddEvidence(all *evidence.Evidence) {
+	w.addSlowdowns(all)
+	for _, a := range w.known {
+		if a.addressing.kept {
+			all.Omit("a new address of " + a.Name + ", in runs that use its address as a static one")
+		}
+	}
+}
+
+// Inventory implements [guests.Witness].
+func (w *Host) Inventory() guests.Inventory {
+	all := guests.Inventory{Machines: w.machines, Hurried: w.starts.hurried}
+	if w.children != nil {
+		all.Programs, all.ReusedProcess = w.children.Builds(), w.children.Reused()
+	}
+	for _, a := range w.known {
+		if a.database != nil {
+			all.Postgres = a.database.Version()
+		}
+	}
 	return all
 }

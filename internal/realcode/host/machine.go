@@ -10,6 +10,8 @@ import (
 
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/realcode/tcp"
 )
@@ -31,15 +33,15 @@ func (w *Host) MachineWith(name string, main func(), c Command) engine.NodeID {
 	c.Args, c.Env = slices.Clone(c.Args), slices.Clone(c.Env)
 	id := w.Machine(name, main)
 	w.actor(id).commands = []Command{c}
+	versions.Declare(w.World, id, 1)
 	return id
 }
 
 // HasMachines reports whether a machine was added.
 func (w *Host) HasMachines() bool { return w.machines }
 
-// NoMachines returns why machines are impossible here, if one was added, or why a program cannot be built or started.
-// Then the world is of no use.
-func (w *Host) NoMachines() error { return w.noMachines }
+// Err implements [guests.Supervisor].
+func (w *Host) Err() error { return w.noMachines }
 
 // addMachine is called before the first machine starts.
 func (w *Host) addMachine() {
@@ -54,6 +56,7 @@ func (w *Host) addMachine() {
 		w.cannotRun(fmt.Errorf("no machines: %w", err))
 	}
 	w.machines = true
+	ability.Announce(w.World, ofMachines)
 	w.subscribe(engine.Idle | engine.Switching)
 	for _, a := range w.actors() {
 		a.Guest = a
@@ -180,6 +183,14 @@ func (w *Host) doubt(v engine.Violation) engine.Violation {
 	return v
 }
 
+// Doubt implements [guests.Witness].
+func (w *Host) Doubt(violation string) string {
+	if !w.machines {
+		return ""
+	}
+	return machine.Doubt(violation)
+}
+
 // endMachines is called when the world is closed.
 func (w *Host) endMachines() {
 	if w.machines && !w.ended {
@@ -193,25 +204,6 @@ func (w *Host) endMachines() {
 // change of a package variable was found too late to keep it from other machines, and when a run turns out to need a
 // PostgreSQL server that no other run has used.
 func (w *Host) Repeat() bool { return w.isolation.Unsettled }
-
-// Isolation says, after [sim.World.Close], whether something that the run has shared could have changed it.
-func (w *Host) Isolation() machine.Isolation { return w.isolation }
-
-// Points returns the points that the programs of machines reach, for faults: see [sim.Env.Point].
-// It returns nil if there are no machines.
-func (w *Host) Points() []string {
-	if !w.machines {
-		return nil
-	}
-	var points []string
-	for _, call := range []string{"create", "write", "truncate", "sync", "rename", "remove"} {
-		points = append(points, call, call+" done")
-	}
-	if slices.ContainsFunc(w.actors(), func(a *actor) bool { return a.database != nil }) {
-		points = append(points, DatabasePoints...)
-	}
-	return points
-}
 
 // Unsupported ends the run because its code needs something that the simulation does not have. Its verdict is unknown.
 func (w *Host) Unsupported(what, format string, args ...any) {

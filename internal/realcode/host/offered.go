@@ -2,6 +2,7 @@ package host
 
 import (
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim/choice"
 )
@@ -9,7 +10,7 @@ import (
 // Offer is [sim.Env.Buggify] for the code on a machine: see package buggify.
 func (a *actor) Offer(name string) bool {
 	w := a.host
-	w.machineOffered = true
+	ability.Grant(w.World, a.ID(), ability.OfferFaults)
 	occurs := a.Takes(name)
 	times := uint64(0) // an item with 0 lets the summary say that the fault was never injected
 	if occurs {
@@ -56,11 +57,3 @@ func (w *Host) EventOfChoice(key choice.Key) uint64 {
 	}
 	return 0
 }
-
-// TookOffer reports whether a fault that the code on a machine offers has been injected.
-func (w *Host) TookOffer(name string) bool {
-	return w.machineOffered && w.Examined.Evidence.Count(evidence.Offered(name)) > 0
-}
-
-// MachineHasOffered reports whether the code on a machine has offered a fault.
-func (w *Host) MachineHasOffered() bool { return w.machineOffered }

@@ -76,6 +76,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	p := &linuxProgram{actor: a}
 	if a.lives == nil {
 		a.lives = new(lives)
+		a.runRealCode()
 	}
 	a.lives.Began, a.lives.Ended = a.host.Now(), false
 	p.alarm = a.NewTimer(func() { p.event("timer") })

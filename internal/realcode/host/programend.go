@@ -9,6 +9,7 @@ import (
 	"syscall"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/realcode/crashloop"
 	"seedbed.example/internal/realcode/linux"
 	"seedbed.example/internal/realcode/zoneinfo"
@@ -154,7 +155,7 @@ func (p *linuxProgram) countExit(reason error) {
 		})
 	default:
 		p.lives.Ended, p.lives.Failures = true, 0
-		p.noteEnding(p.host.Now(), endedByExit, nil)
+		p.noteEnding(life.Ending{At: p.host.Now(), How: life.ByExit})
 		if _, binary := p.program.(*inChild); binary && p.host.Now() == 0 && !p.failed && !p.signaled {
 			p.lives.Brief = &p.printed
 		}

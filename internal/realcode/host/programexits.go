@@ -93,7 +93,7 @@ func (w *Host) AwaitPrograms(bound time.Duration, heal func(), mayExit ...engine
 	}
 	// An excuse can hide a program that never works. A hunt notices if this situation occurs in none of its runs.
 	for _, p := range watch.programs {
-		w.Sometimes(p.Name+crashloop.StaysUp, !watch.unsettled(p))
+		w.Sometimes(p.Name+evidence.StaysUp, !watch.unsettled(p))
 	}
 }
 

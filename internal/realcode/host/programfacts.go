@@ -27,9 +27,6 @@ type MissingFile struct {
 	After, Cause uint64 // the last event before it, and the one that the node was handling
 }
 
-// A newVersion is the fact of the event in which a server gets one, or in which a node with versions starts.
-type newVersion int
-
 // Wait implements [engine.Guest].
 func (a *actor) Wait(d time.Duration) bool {
 	w := a.host
@@ -73,10 +70,4 @@ func (w *Host) notePacket(e engine.Event) {
 func (w *Host) PacketOf(event uint64) *tcp.Packet {
 	p, _ := w.facts().ByEvent[event].(*tcp.Packet)
 	return p
-}
-
-// NewVersion returns the version that a server has got in an event, or with which a node has started in it.
-func (w *Host) NewVersion(event uint64) (version int, ok bool) {
-	v, ok := w.facts().ByEvent[event].(newVersion)
-	return int(v), ok
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 )
 
 // Signal sends a signal, such as [os.Interrupt] or [syscall.SIGHUP], to the program of a machine.
@@ -43,23 +44,14 @@ func signalName(signal syscall.Signal) string {
 	return fmt.Sprintf("signal %d (%v)", int(signal), signal)
 }
 
-// Stop stops the program of a machine as a supervisor does: it sends SIGTERM, and SIGKILL if the program still runs
-// after grace, or at the time of [engine.World.EndDelays]. It does not wait for that. The program may exit with any code, and
-// is down until [sim.World.Restart]. Its kernel stays up, so no data is lost.
+// stop stops the program of a machine as a supervisor does: it sends SIGTERM, and SIGKILL if the program still runs after
+// grace. Unless full is set, that is at the time of [engine.World.EndDelays] at the latest. It does not wait for that. The
+// program may exit with any code, and is down until it is restarted. Its kernel stays up, so no data is lost.
 //
-// Stopping a node that is down cancels its restart. A node that is no machine crashes instead.
-func (w *Host) Stop(id engine.NodeID, grace time.Duration) { w.stop(id, grace, w.fullGrace) }
-
-// stop is [Host.Stop]. If full is set, the grace period may go on after the delays have ended.
-func (w *Host) stop(id engine.NodeID, grace time.Duration, full bool) {
-	a := w.actor(id)
+// Stopping a machine that is down cancels its restart.
+func (a *actor) stop(grace time.Duration, full bool) {
+	w := a.host
 	switch {
-	case a.Cached, len(a.nodes) > 0: // a deployment leaves the page cache alone
-		w.Kill(id)
-		return
-	case !a.IsMachine():
-		w.Crash(id)
-		return
 	case !a.Up:
 		a.Exits++
 		return
@@ -67,15 +59,15 @@ func (w *Host) stop(id engine.NodeID, grace time.Duration, full bool) {
 		a.sendSignal(syscall.SIGTERM)
 	}
 	a.Stopping = engine.StaysDown
-	life := a.Life()
+	stopped := a.Life()
 	grace = min(grace, engine.MaxTime)
 	if full {
-		a.stopEnds = w.Now() + grace
+		a.server.StopEnds = w.Now() + grace
 	} else {
 		grace = w.UntilDelaysEnd(w.Now(), grace, 0)
 	}
 	w.At(w.Now()+grace, func() {
-		if a.Life() == life {
+		if a.Life() == stopped {
 			a.overruns = append(a.overruns, overrun{w.Now(), grace})
 			a.sendSignal(syscall.SIGKILL)
 		}
@@ -86,9 +78,9 @@ func (w *Host) stop(id engine.NodeID, grace time.Duration, full bool) {
 type overrun struct{ at, grace time.Duration }
 
 // GraceSpent returns the grace period after which a stop has become this ending of a server, or 0 if it is another.
-func (w *Host) GraceSpent(id engine.NodeID, e Ending) time.Duration {
+func (w *Host) GraceSpent(id engine.NodeID, e life.Ending) time.Duration {
 	for _, o := range w.actor(id).overruns {
-		if e.How == endedByKill && e.Began < o.at && o.at <= e.At {
+		if e.How == life.ByKill && e.Began < o.at && o.at <= e.At {
 			return o.grace
 		}
 	}
@@ -98,11 +90,3 @@ func (w *Host) GraceSpent(id engine.NodeID, e Ending) time.Duration {
 // KeepGracePeriods lets those of all stops go on after the faults have ended. Otherwise a program that takes seconds to
 // shut down is mostly killed, and a test of graceful stops has none.
 func (w *Host) KeepGracePeriods() { w.fullGrace = true }
-
-// StopsEnd returns when the last stop with a full grace period has ended, or will at the latest.
-func (w *Host) StopsEnd() (end time.Duration) {
-	for _, a := range w.actors() {
-		end = max(end, a.stopEnds)
-	}
-	return end
-}

@@ -54,9 +54,6 @@ func (a *actor) RestartDelay() time.Duration {
 	return delay
 }
 
-// Hurried reports whether a program was restarted less often than usual: see [surroundings.Purpose.MayHurry].
-func (w *Host) Hurried() bool { return w.starts.hurried }
-
 // Startup returns what the programs have needed so far. The world may be closed.
 func (w *Host) Startup() startup.World {
 	all := startup.World{Nodes: make([]startup.Node, len(w.Actors())+1), Disturbed: w.starts.faulted}

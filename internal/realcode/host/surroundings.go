@@ -1,22 +1,12 @@
 package host
 
 import (
-	"seedbed.example/internal/plugin/record"
+	"sync/atomic"
+
 	"seedbed.example/internal/realcode/child"
+	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/run/surroundings"
 )
-
-// SetSurroundings gives a new world its surroundings, before anything is added to it.
-func (w *Host) SetSurroundings(around surroundings.Run) {
-	w.surroundings = around
-	if w.Trace() != nil {
-		recorder := record.Of(w.World)
-		recorder.Output, recorder.BreakAt = around.Output, around.BreakAt
-	}
-}
-
-// Surroundings returns them, or the zero value.
-func (w *Host) Surroundings() surroundings.Run { return w.surroundings }
 
 // Children returns the child processes of the world's programs. It is never nil.
 func (w *Host) Children() *child.Run {
@@ -26,10 +16,22 @@ func (w *Host) Children() *child.Run {
 	return w.children
 }
 
+// A Watch is what the real code of a run shares with its watchdog. Any goroutine may use it.
+type Watch struct {
+	Claim    machine.Claim
+	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
+}
+
+// NewWatch returns the watch for a run that may have real code.
+func NewWatch() *surroundings.Watch { return &surroundings.Watch{OfHost: new(Watch)} }
+
+// WatchIn returns the part of a result of [NewWatch] that belongs to real code.
+func WatchIn(shared *surroundings.Watch) *Watch { return shared.OfHost.(*Watch) }
+
 // watch returns what the world shares with its watchdog. If it has none, nobody reads that.
-func (w *Host) watch() *surroundings.Watch {
+func (w *Host) watch() *Watch {
 	if w.surroundings.Watch == nil {
-		return new(surroundings.Watch)
+		return new(Watch)
 	}
-	return w.surroundings.Watch
+	return WatchIn(w.surroundings.Watch)
 }

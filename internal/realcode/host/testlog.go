@@ -12,8 +12,8 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/callstack"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/realcode/linux"
 )
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 )
 
 // toolGrace is the grace period of a server that is stopped for a tool. It is the default of Kubernetes.
@@ -61,8 +62,8 @@ func (a *actor) makeWayForTool() {
 	if a.tool == nil || a.tool.running || !a.Powered() {
 		return
 	}
-	if a.Up {
-		a.host.stop(a.ID(), toolGrace, true)
+	if a.Up && !a.server.StopAtOnce() {
+		a.stop(toolGrace, true)
 	}
 	a.host.Restart(a.ID())
 }
@@ -71,7 +72,7 @@ func (a *actor) makeWayForTool() {
 func (a *actor) toolEnded(how string, err error) {
 	t := a.tool
 	t.running = false
-	if how != endedByStop {
+	if how != life.ByStop {
 		return
 	}
 	t.ended = true

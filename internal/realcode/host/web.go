@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 )
 
 // An API is a server that stands in for an outside HTTP API.
@@ -19,17 +20,12 @@ type API interface {
 // SetAPI says that a node stands in for an outside API. Each machine gets the files, with which it trusts that one.
 func (w *Host) SetAPI(node int, api API, certificates fs.FS) {
 	w.actor(engine.NodeID(node)).api = api
+	ability.Grant(w.World, engine.NodeID(node), ability.StandIn)
 	w.certificates = append(w.certificates, certificates)
 }
 
 // API returns the API that a node is, or nil.
 func (w *Host) API(node int) API { return w.actor(engine.NodeID(node)).api }
-
-// SetStock says that a server is stock software on which the code under test depends, such as Redis.
-func (w *Host) SetStock(node engine.NodeID) { w.actor(node).stock = true }
-
-// Stock reports whether that is so.
-func (w *Host) Stock(node engine.NodeID) bool { return w.actor(node).stock }
 
 // RunOnce is like [Host.Run] for a function that is no request, so sabotage does not repeat it.
 func (w *Host) RunOnce(p *engine.Process, f func()) {

@@ -19,9 +19,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/cachedir"
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/base/goflags"
 	"seedbed.example/internal/base/testinputs"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/realcode/gobuild"
 	"seedbed.example/internal/realcode/overlay"
 )

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/base/console"
 )
 
 // A home is the temporary directory of a server, with a shell that removes it when the test ends in any way.

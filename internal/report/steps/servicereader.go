@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/realcode/tcp"
@@ -409,7 +410,7 @@ func (r *serviceReader) readFault(e *sim.TraceEvent) {
 		return
 	}
 	r.afterFault = true
-	version, ok := host.Of(r.world).NewVersion(e.ID)
+	version, ok := versions.InEvent(r.world, e.ID)
 	if ok {
 		r.versions[e.Node] = strconv.Itoa(version)
 	}

@@ -5,7 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/sim"
 )
 
@@ -55,7 +56,7 @@ func (f Upgrade) describe(verb string) string {
 
 func (f Stop) inject(in *Injector) func() {
 	return in.hold("stop", f.Node,
-		func() { host.Of(in.world).Stop(f.Node, time.Duration(f.Grace)) },
+		func() { life.Of(in.world, f.Node).Stop(time.Duration(f.Grace)) },
 		func() { in.restart(f.Node) })
 }
 
@@ -68,7 +69,7 @@ func (f Upgrade) inject(in *Injector) func() {
 			if ended {
 				return
 			}
-			host.Of(w).SetVersion(turn.Fault.(Stop).Node, f.Version)
+			versions.SetNext(w, turn.Fault.(Stop).Node, f.Version)
 			a := &activeFault{heal: turn.Fault.inject(in)}
 			in.active = append(in.active, a)
 			w.At(turn.At+turn.For, func() { in.end(a) })

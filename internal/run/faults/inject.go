@@ -7,8 +7,10 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -76,7 +78,7 @@ type diskCondition struct {
 func Inject(w *sim.World, nodes []sim.NodeID, plan Plan) *Injector {
 	in := new(Injector)
 	in.Inject((*engine.World)(w), nodes, plan, nil)
-	if driver, ok := host.Of((*engine.World)(w)).Surroundings().Driver.(injectionWatcher); ok {
+	if driver, ok := surroundings.Of((*engine.World)(w)).Driver.(injectionWatcher); ok {
 		driver.Injected(in, plan)
 	}
 	return in
@@ -242,7 +244,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 	}
 	in.active = []*activeFault{{heal: in.cut(lasting)}}
 	for _, node := range down {
-		host.Of(in.world).Stop(node, 0) // the end of its fault has restarted it
+		life.Of(in.world, node).Stop(0) // the end of its fault has restarted it
 	}
 	for _, node := range paused {
 		in.world.Pause(node)

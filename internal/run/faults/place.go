@@ -11,8 +11,8 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -262,7 +262,7 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	case Stop: // a signal arrives between two handlers
 		stop := func() {
 			if !in.healed {
-				host.Of(in.world).Stop(f.Node, time.Duration(fullGrace))
+				life.Of(in.world, f.Node).Stop(time.Duration(fullGrace))
 			}
 		}
 		a.heal = in.hold("stop", f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })

@@ -3,8 +3,8 @@ package runner
 import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/guests"
 )
 
 // Adopt fills in the result of a world that a test has run by itself, without a scenario. The world must still be open.
@@ -17,7 +17,7 @@ func (r *Result) Adopt(w *engine.World, complaint string) {
 	r.World, r.driven = w, true
 	own.endFigures()
 	overruns := own.overruns()
-	r.evidence = host.Of(w).Evidence()
+	r.evidence = guests.Evidence(w)
 
 	switch {
 	case len(w.Violations()) > 0:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
 
@@ -26,7 +27,7 @@ const (
 )
 
 // commit is the point and the operation of a database at which a transaction that has written commits.
-const commit = "commit"
+const commit = ability.BeforeCommit
 
 // A site is a step of background work. Sends are told apart by their receivers. Their code locations are those of a
 // library, and most of the rare ones only connect again after a timeout.

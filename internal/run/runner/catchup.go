@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 
@@ -102,7 +102,7 @@ func (r *run) exemption(s *replica) string {
 	switch {
 	case slices.Contains(r.setup.MayExit, s.id):
 		return "if it is in Setup.MayExit"
-	case slices.Contains(r.injector.DamagedDisks(), s.id) && host.Of(r.world).HasDamagedDisk(s.id): // a fault may miss
+	case slices.Contains(r.injector.DamagedDisks(), s.id) && life.Of(r.world, s.id).HasDamagedDisk(): // a fault may miss
 		return "after its disk was damaged"
 	case slices.Contains(r.core, s.id):
 		return ""
@@ -123,7 +123,7 @@ func (r *run) obstacle(halting []sim.NodeID) string {
 			return "while Setup.Heal leaves a fault on the links of a server outside the core"
 		}
 		// RestDown leaves no server to spare, and may have left one in the core that was to exit.
-		mayHalt := host.Of(r.world).HasDamagedDisk(id) || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
+		mayHalt := life.Of(r.world, id).HasDamagedDisk() || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
 		lost := !inCore && r.setup.RestDown || mayHalt && slices.Contains(halting, id)
 		if !lost {
 			working = append(working, id)
@@ -223,7 +223,7 @@ func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 		if !behind {
 			continue
 		}
-		if why == "" && slices.Contains(halting, s.id) && host.Of(w).HasDamagedDisk(s.id) { // it may be right to refuse that
+		if why == "" && slices.Contains(halting, s.id) && life.Of(w, s.id).HasDamagedDisk() { // it may be right to refuse that
 			why = "if it halts after its disk was damaged"
 		}
 		why = cmp.Or(why, r.obstacle(halting))

@@ -10,7 +10,7 @@ import (
 	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -112,7 +112,7 @@ type checkResults struct {
 func (c *checkResults) Undecided(why string) { c.undecided = why }
 
 func checkResultsOf(w *engine.World) *checkResults {
-	around := host.Of(w).Surroundings()
+	around := surroundings.Of(w)
 	switch driver := around.Driver.(type) {
 	case *run:
 		return &driver.checkResults
@@ -123,7 +123,6 @@ func checkResultsOf(w *engine.World) *checkResults {
 	}
 	results := new(checkResults)
 	around.Driver = results
-	host.Of(w).SetSurroundings(around)
 	return results
 }
 

@@ -4,30 +4,16 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
 
 // databases returns the servers that package postgres has added.
-func (r *run) databases() (found []sim.NodeID) {
-	for _, id := range r.servers {
-		if host.Of(r.world).Database(int(id)) != nil {
-			found = append(found, id)
-		}
-	}
-	return found
-}
+func (r *run) databases() []sim.NodeID { return ability.Among(r.world, r.servers, ability.Commit) }
 
 // apis returns the servers that stand in for outside APIs.
-func (r *run) apis() (found []sim.NodeID) {
-	for _, id := range r.servers {
-		if host.Of(r.world).API(int(id)) != nil {
-			found = append(found, id)
-		}
-	}
-	return found
-}
+func (r *run) apis() []sim.NodeID { return ability.Among(r.world, r.servers, ability.StandIn) }
 
 // dependencies divides the servers into databases, APIs and reliable ones, without which no service can do, and the
 // others.
@@ -60,7 +46,7 @@ func (r *run) sparingStock(plan faults.Plan) faults.Plan {
 	for _, e := range plan {
 		react, ok := e.Fault.(faults.React)
 		if ok && react.Disks {
-			react.Nodes = slices.DeleteFunc(slices.Clone(react.Nodes), host.Of(r.world).Stock)
+			react.Nodes = except(react.Nodes, ability.Among(r.world, react.Nodes, ability.Stock)...)
 			if len(react.Nodes) == 0 {
 				continue
 			}
@@ -73,5 +59,5 @@ func (r *run) sparingStock(plan faults.Plan) faults.Plan {
 
 // onlyStock reports whether there is no server to which faults could react.
 func (r *run) onlyStock() bool {
-	return !slices.ContainsFunc(r.servers, func(id sim.NodeID) bool { return !host.Of(r.world).Stock(id) })
+	return len(ability.Among(r.world, r.servers, ability.Stock)) == len(r.servers)
 }

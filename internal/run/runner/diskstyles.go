@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -64,7 +64,7 @@ func (p *planner) tornWrites() faults.Plan {
 // tornOwnFiles is tornWrites for a service that has no database to store for it. A search of 100 seeds needs a dozen such runs
 // not to miss a torn tail.
 func (p *planner) tornOwnFiles() faults.Plan {
-	if len(p.shape.Databases) > 0 || slices.ContainsFunc(p.world.Servers(), host.Of(p.world).Stock) {
+	if len(p.shape.Databases) > 0 || ability.Any(p.world, ability.Stock) {
 		return nil
 	}
 	return p.tornWrites()

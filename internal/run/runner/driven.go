@@ -5,7 +5,6 @@ import (
 	"reflect"
 
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
@@ -54,7 +53,7 @@ func (s *Scenario) runDriven(ctx context.Context, config Config, around surround
 	defer w.Close()
 	r := &drivenRun{shape: s.driver.shape, plan: append(faults.Plan{}, config.Plan...)}
 	around.Driver, around.Origin, around.AllVariables = r, s.ID+s.origin, true
-	host.Of(w).SetSurroundings(around)
+	surroundings.Set(w, around)
 	watch.Guard(w, false)
 	s.Build((*sim.World)(w), nil, "") // which lets the shrinker watch the world
 	complaint, err := s.driver.drive((*sim.World)(w), append(faults.Plan{}, r.plan...))

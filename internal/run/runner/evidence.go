@@ -7,9 +7,10 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -20,10 +21,10 @@ func (r *run) evidence() evidence.Evidence {
 	for _, kind := range s.Kinds {
 		w.ExpectKind(kind)
 	}
-	all := host.Of(w).Evidence()
+	all := guests.Evidence(w)
 	if r.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
 		watch.Examined(w).Count("", evidence.OwnChecks, 1)
-		all = host.Of(w).Evidence()
+		all = guests.Evidence(w)
 	}
 
 	l := &s.Workload
@@ -43,7 +44,7 @@ func (r *run) evidence() evidence.Evidence {
 	r.countActions(&all)
 	if r.namesUndrawnFaults() {
 		isOfDisks := func(item evidence.Item) bool { return item.What == evidence.DamagedWrites }
-		all.Undrawn = r.undrawnFaults(host.Of(r.world).HasMachines() || slices.ContainsFunc(all.Items, isOfDisks))
+		all.Undrawn = r.undrawnFaults(ability.Any(r.world, ability.CallSystem) || slices.ContainsFunc(all.Items, isOfDisks))
 	}
 	for _, storm := range watch.Storms(w, r.config.Seed) {
 		all.AddSlowdown(storm)
@@ -53,14 +54,9 @@ func (r *run) evidence() evidence.Evidence {
 	all.LateWork = r.lateWorkEvidence()
 	injector := r.injector
 	r.countUses(&all)
-	if host.Of(r.world).HasMachines() {
+	if ability.Any(r.world, ability.CallSystem) {
 		for _, kind := range injector.Occurred() {
 			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})
-		}
-	}
-	for _, id := range r.servers {
-		if host.Of(w).KeptAddress(id) {
-			all.Omit("a new address of " + w.Name(id) + ", in runs that use its address as a static one")
 		}
 	}
 
@@ -120,7 +116,7 @@ func hasAnswersToJudge(h *history.History) bool {
 // to notice.
 func (r *run) shortSpan() evidence.ShortSpan {
 	const fewestTimeouts, wantedTimeouts = 6, 16
-	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.Faults == "calm" || host.Of(r.world).HasMachines() {
+	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.Faults == "calm" || ability.Any(r.world, ability.RunThreads) {
 		return evidence.ShortSpan{}
 	}
 	span := r.setup.Span - r.origin

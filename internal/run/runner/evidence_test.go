@@ -7,7 +7,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -33,7 +33,7 @@ func TestFaultsThatATestInjectsCountAtOnce(t *testing.T) {
 		w.Always("before", true)
 		test.inject(w)
 		w.Always("after", true)
-		shown := host.Of((*engine.World)(w)).Evidence()
+		shown := guests.Evidence((*engine.World)(w))
 		if !strings.Contains(shown.Summary(), "("+test.after+" after a fault") {
 			t.Errorf("%s: %s, want %s after a fault", test.name, shown.Summary(), test.after)
 		}

@@ -8,8 +8,8 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/surroundings"
 )
 
 // SetGeneral says that the scenario is meant to be run with any parameters and profile, as the bundled ones are. Then a
@@ -52,7 +52,7 @@ func (r *Result) Shape() faults.Shape {
 
 // Allowance says which faults the world of the run allows.
 func (r *Result) Allowance() faults.Allowance {
-	switch driver := host.Of(r.World).Surroundings().Driver.(type) {
+	switch driver := surroundings.Of(r.World).Driver.(type) {
 	case *run:
 		return driver.allowance()
 	case *drivenRun:
@@ -91,6 +91,6 @@ func (r *Result) IsRepetition() bool { return r.repeats }
 
 // runOf returns the run that drives a world. There is none if a test has made the world itself.
 func runOf(w *engine.World) (r *run, ok bool) {
-	r, ok = host.Of(w).Surroundings().Driver.(*run)
+	r, ok = surroundings.Of(w).Driver.(*run)
 	return r, ok
 }

@@ -6,7 +6,8 @@ import (
 
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 )
 
@@ -20,7 +21,7 @@ func (r *run) awaitPrograms() {
 	}
 	r.awaitNodes(heal)
 	r.awaitBackoff()
-	host.Of(r.world).AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
+	guests.Of(r.world).AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
 }
 
 // awaitNodes runs the world until the nodes that have halted stay up, and reports one that keeps halting instead.
@@ -28,7 +29,7 @@ func (r *run) awaitNodes(heal func()) {
 	w := r.world
 	// A node is right to refuse damaged data. A mere error of its disk has ended with the faults, and excuses nothing.
 	doubtful := func(id sim.NodeID) bool {
-		return host.Of(w).MayKeepHalting(id) && !host.Of(w).HasDamagedDisk(id) && !slices.Contains(r.setup.MayExit, id)
+		return life.Of(w, id).MayKeepHalting() && !life.Of(w, id).HasDamagedDisk() && !slices.Contains(r.setup.MayExit, id)
 	}
 	if heal == nil || !slices.ContainsFunc(r.servers, doubtful) {
 		return
@@ -52,7 +53,7 @@ func (r *run) awaitNodes(heal func()) {
 }
 
 // lastEnding returns that of a server which has halted.
-func lastEnding(w *engine.World, id sim.NodeID) host.Ending {
-	endings := host.Of(w).Endings(id)
+func lastEnding(w *engine.World, id sim.NodeID) life.Ending {
+	endings := life.Of(w, id).Endings()
 	return endings[len(endings)-1]
 }

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -29,7 +29,7 @@ func (r *run) watchBackground(plan faults.Plan) {
 	isSearch := r.drawsPlan && r.setup.ownPlan == nil && r.setup.Faults == "mix" && r.config.Source == nil
 	isOrdinary := r.lateFault == nil && r.around.Sabotage == "" && r.around.Script == nil && r.config.Sweep == 0
 	// It may show only in the run that clients of the test's own send requests.
-	mayBeService := r.isService() || host.Of(r.world).HasMachines() && r.setup.Workload.Store == nil
+	mayBeService := r.isService() || ability.Any(r.world, ability.Connect) && r.setup.Workload.Store == nil
 	if !isSearch || !isOrdinary || !mayBeService {
 		return
 	}

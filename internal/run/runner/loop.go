@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 )
 
@@ -47,7 +48,7 @@ func (r *run) patience() time.Duration {
 // allows for. That is enough for ordinary timeouts, caches of names and the keep-alive probes of net/http, and far less
 // than the 15 minutes after which TCP gives up by itself.
 func (r *run) detection() time.Duration {
-	if r.setup.Bound != defaultBound || !host.Of(r.world).NeedsTimeouts() {
+	if r.setup.Bound != defaultBound || !guests.Of(r.world).NeedsTimeouts() {
 		return 0
 	}
 	return 5 * time.Minute
@@ -55,7 +56,7 @@ func (r *run) detection() time.Duration {
 
 func (r *run) awaitWithin(bound, since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {
 	w, waiting := r.world, func() bool { return !done() }
-	if len(r.setup.CatchUp) > 0 || host.Of(w).HasMachines() {
+	if len(r.setup.CatchUp) > 0 || ability.Any(w, ability.RunThreads) {
 		b := &busyness{next: w.Counts().Events + batchEvents, began: w.Now(), idleSince: w.Now()}
 		waiting = func() bool { return !done() && r.looping() == nil && !r.tooBusy(b, progress) }
 	}
@@ -92,7 +93,7 @@ func (r *run) tooBusy(b *busyness, progress func() time.Duration) bool {
 	}
 	seen := w.History().Len() > 0 || len(r.setup.CatchUp) > 0 // otherwise no progress would show
 	mayBackOff := r.overtime.lasted > 0                       // while clients poll
-	if !r.stopsEarly || !host.Of(w).HasMachines() || !seen || mayBackOff {
+	if !r.stopsEarly || !ability.Any(w, ability.RunThreads) || !seen || mayBackOff {
 		return false
 	}
 	if b.batches++; progress() >= b.began || w.Now()-b.began > busyTime {

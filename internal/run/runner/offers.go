@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -14,7 +14,7 @@ import (
 
 // lacksOffers reports whether the code has offered a fault, and the plan should have had an entry for that.
 func (r *run) lacksOffers() bool {
-	return host.Of(r.world).MachineHasOffered() && !r.takesOffers && r.drawOffers() != nil
+	return ability.Any(r.world, ability.OfferFaults) && !r.takesOffers && r.drawOffers() != nil
 }
 
 // withOffers adds that entry to the plan of a second run.

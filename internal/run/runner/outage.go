@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 )
 
@@ -173,7 +174,7 @@ func (r *run) endOvertime(began time.Duration) bool {
 	w, o := r.world, &r.overtime
 	o.began, o.lasted = r.setup.Span, w.Now()-began
 	r.setup.Span = w.Now()
-	host.Of(w).ExpectStarts(r.setup.Span+r.setup.Bound, r.setup.Bound, r.setup.MayExit)
+	guests.Of(w).ExpectStarts(r.setup.Span+r.setup.Bound, r.setup.Bound, r.setup.MayExit)
 	return len(w.Violations()) == 0
 }
 
@@ -181,7 +182,7 @@ func (r *run) endOvertime(began time.Duration) bool {
 func (r *run) cost() uint64 {
 	cost := r.world.Counts().Events
 	for _, id := range r.servers {
-		cost += startEvents * uint64(len(host.Of(r.world).Endings(id)))
+		cost += startEvents * uint64(len(life.Of(r.world, id).Endings()))
 	}
 	return cost
 }
@@ -208,7 +209,7 @@ func (r *run) backoff() time.Duration {
 func (r *run) awaitBackoff() {
 	w := r.world
 	exitedLately := func(id sim.NodeID) bool {
-		return !slices.Contains(r.setup.MayExit, id) && slices.ContainsFunc(host.Of(w).Endings(id), func(e host.Ending) bool {
+		return !slices.Contains(r.setup.MayExit, id) && slices.ContainsFunc(life.Of(w, id).Endings(), func(e life.Ending) bool {
 			return e.Err != nil && e.At > w.Now()-r.setup.Bound
 		})
 	}

@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -14,10 +15,10 @@ import (
 // shape describes the world that was built.
 func (r *run) shape() faults.Shape {
 	shape := r.setup.shape(len(r.servers))
-	shape.Points = append(slices.Clip(shape.Points), host.Of(r.world).Points()...)
-	shape.Machines = host.Of(r.world).HasMachines()
+	shape.Points = append(slices.Clip(shape.Points), ability.Points(r.world)...)
+	shape.Machines = ability.Any(r.world, ability.CallSystem)
 	for _, id := range r.servers {
-		shape.Versions = append(shape.Versions, host.Of(r.world).Versions(id))
+		shape.Versions = append(shape.Versions, versions.Count(r.world, id))
 	}
 	shape.APIs, shape.Clients = r.apis(), r.mortalClients
 	shape.Reliable = slices.Concat(shape.Reliable, shape.APIs)

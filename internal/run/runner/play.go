@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -43,7 +43,7 @@ func (r *run) prepareScripts() error {
 		r.scripts++
 		r.prelude = conduct.NewPrelude(r.world)
 	}
-	if r.scripts > 0 && host.Of(r.world).HasMachines() {
+	if r.scripts > 0 && ability.Any(r.world, ability.RunThreads) {
 		return errors.New("a script can't steer machines or programs: want only servers of World.AddNode and World.Serve, or else a plan of faults")
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -52,7 +52,7 @@ func TestFaultsAndOperationsWaitUntilTheServiceIsReady(t *testing.T) {
 	if len(sent) != 10 || slices.Min(sent) < 8*time.Second || slices.Max(sent) < 10*time.Second {
 		t.Errorf("the operations are at %v, want them spread from 8s to 13s", sent)
 	}
-	if endings := host.Of(r.World).Endings(1); len(endings) != 1 || endings[0].At != 9*time.Second {
+	if endings := life.Of(r.World, 1).Endings(); len(endings) != 1 || endings[0].At != 9*time.Second {
 		t.Errorf("the endings are %+v, want a crash at 9s", endings)
 	}
 	if text := explain.Named(r, r.Plan); text != "at 9s, for 1s: crash server" || explain.UnplannedFaults(r) != nil {
@@ -80,8 +80,8 @@ func TestServiceThatNeverGetsReady(t *testing.T) {
 	if r.Verdict != checkers.Violated || !strings.Contains(r.Violations[0].Message, "not ready 30s after its start: no schema") {
 		t.Errorf("got %v, %v", r.Verdict, r.Violations)
 	}
-	if len(host.Of(r.World).Endings(1)) > 0 {
-		t.Errorf("there were faults: %+v", host.Of(r.World).Endings(1))
+	if len(life.Of(r.World, 1).Endings()) > 0 {
+		t.Errorf("there were faults: %+v", life.Of(r.World, 1).Endings())
 	}
 }
 

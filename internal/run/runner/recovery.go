@@ -10,11 +10,12 @@ import (
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -36,7 +37,7 @@ func (r *run) recover() {
 		return
 	}
 	// The time that a server takes to shut down is a part of its fault.
-	progress := func() time.Duration { return max(r.lastAnswer(), host.Of(w).StopsEnd(), r.coreGrew) }
+	progress := func() time.Duration { return max(r.lastAnswer(), life.StopsEnd(w), r.coreGrew) }
 	finished := r.await(s.Span, r.done, progress)
 	if finished && s.Done != nil {
 		watch.Examined(w).Count("", evidence.Done, 1)
@@ -145,8 +146,8 @@ func (r *run) recordFinding(text string) {
 // expectStarts tells the world by when its programs must work: first for [Setup.Ready], and then for the clients.
 func (r *run) expectStarts() {
 	w, s := r.world, &r.setup
-	host.Of(w).ExpectStarts(r.readyLimit(), s.Bound, s.MayExit)
-	r.whenReady(func() { host.Of(w).ExpectStarts(s.Span+s.Bound, s.Bound, s.MayExit) })
+	guests.Of(w).ExpectStarts(r.readyLimit(), s.Bound, s.MayExit)
+	r.whenReady(func() { guests.Of(w).ExpectStarts(s.Span+s.Bound, s.Bound, s.MayExit) })
 }
 
 // names returns the names of servers, or "nodes [1 2]" if they are named by their numbers.
@@ -195,7 +196,7 @@ func waiting(w *engine.World) string {
 	var calls []string // in the order of the clients
 	clients := make(map[string][]string)
 	for _, id := range w.Clients() {
-		if in := host.Of(w).Waiting(id); in != "" {
+		if in := life.Of(w, id).State().Waiting; in != "" {
 			in += waitsAt(w, id)
 			if clients[in] == nil {
 				calls = append(calls, in)
@@ -223,7 +224,11 @@ func blockedGoroutines(w *engine.World) string {
 	var distinct []string
 	servers, ranks := make(map[string][]string), make(map[string]int)
 	for _, id := range w.Servers() {
-		lines, rank := host.Of(w).BlockedGoroutines(int(id))
+		software := life.Of(w, id).Software
+		if software == nil {
+			continue
+		}
+		lines, rank := software.Threads()
 		if len(lines) == 0 || !w.Up(id) {
 			continue
 		}
@@ -266,10 +271,10 @@ func status(w *engine.World, id sim.NodeID) string {
 	if node, ok := w.Node(id).(interface{ Status() string }); ok {
 		return node.Status()
 	}
-	if ended := host.Of(w).Ended(id); ended != "" {
+	if ended := life.Of(w, id).State().Ended; ended != "" {
 		return ended
 	}
-	if in := host.Of(w).Waiting(id); in != "" {
+	if in := life.Of(w, id).State().Waiting; in != "" {
 		return "waits in " + in + waitsAt(w, id)
 	}
 	return "up"

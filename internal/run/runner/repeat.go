@@ -2,7 +2,6 @@ package runner
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -10,7 +9,7 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/shadow"
 	"seedbed.example/internal/run/surroundings"
 )
@@ -58,11 +57,10 @@ type series struct {
 
 // progress is what a series has done since it last began. It keeps each cause from applying without end.
 type progress struct {
-	unsettledRuns int
-	upheld        bool // a control has shown that things expire
-	confirmed     bool // the failure has been repeated without the shortcuts of real code
-	restSampled   bool // a run that holds has been repeated with a rest that skips no time
-	reviewed      bool
+	dealtWith   map[*guests.Cause]int // how often, for the causes of real code
+	upheld      bool                  // a control has shown that things expire
+	restSampled bool                  // a run that holds has been repeated with a rest that skips no time
+	reviewed    bool
 }
 
 // A cause is a reason to make a run again.
@@ -78,8 +76,7 @@ type cause struct {
 // for causes that come before the one that makes it, so nothing nests without end.
 func causes() []cause {
 	return []cause{
-		{(*series).isUnsettled, (*series).settleMachines},
-		{(*series).hasObstacleInC, (*series).buildWithoutC},
+		causesOfGuests(guests.Settling),
 		{(*series).refusesSecondNodes, (*series).dropSecondNodes},
 		{(*series).failsQuickCheck, (*series).checkThoroughly},
 		{(*series).failsInHaste, (*series).waitForReal},
@@ -89,7 +86,7 @@ func causes() []cause {
 		{(*series).lacksRest, (*series).addRest},
 		{(*series).passesInHaste, (*series).sampleRest},
 		{(*series).needsControl, (*series).controlExcuses},
-		{(*series).mayFailByShortcut, (*series).dropShortcuts},
+		causesOfGuests(guests.Confirming),
 		{(*series).needsReview, (*series).review},
 		{(*series).missesLateWork, (*series).strikeLateWork},
 	}
@@ -97,8 +94,8 @@ func causes() []cause {
 
 // A series deals with so many of the first causes.
 const (
-	untilSettled = 4 // the run is the same as later ones will be
-	untilWaited  = 6 // and its verdict does not come from skipped time
+	untilSettled = 3 // the run is the same as later ones will be
+	untilWaited  = 5 // and its verdict does not come from skipped time
 )
 
 // RunIn is [Scenario.Run] in given surroundings.
@@ -156,11 +153,8 @@ func (s *series) again() (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := result.World
-	result.attempt, result.hurried, result.isolation = s.latest, host.Of(w).Hurried(), host.Of(w).Isolation()
-	if s.latest.around.AllVariables && result.Verdict == checkers.Violated && !host.Of(w).Repeat() {
-		seenWithAllVariables.Store(kindOfFailure(result), true)
-	}
+	result.attempt, result.hurried = s.latest, result.Inventory().Hurried
+	guests.Of(result.World).Learn(guestRun{result})
 	return result, nil
 }
 
@@ -176,37 +170,9 @@ func (s *series) adopt(result *Result) (*Result, error) {
 	return result, nil
 }
 
-// isUnsettled reports whether later runs with the same choices would differ from this one: see [sim.World.Repeat].
-func (s *series) isUnsettled(r *Result) bool {
-	const most = 9 // a program can disturb every run, which is a violation
-	return host.Of(r.World).Repeat() && s.unsettledRuns < most
-}
-
-func (s *series) settleMachines(unsettled *Result) (*Result, error) {
-	s.unsettledRuns++
-	again, err := s.again()
-	if err != nil {
-		return nil, err
-	}
-	if failsOnlyOnce(unsettled, again) {
-		setNotRepeatable(again, unsettled, dependsOnOutside)
-	}
-	return again, nil
-}
-
-// hasObstacleInC reports whether a program has done in C code what no simulated machine can. Many packages work without C.
-// That is decided in each series anew, so that no run depends on those before it.
-func (s *series) hasObstacleInC(r *Result) bool {
-	obstacle := host.Of(r.World).Children().ObstacleInC
-	return obstacle.Package != "" && s.latest.around.Processes.WithoutC[obstacle.Package] == ""
-}
-
-func (s *series) buildWithoutC(r *Result) (*Result, error) {
-	obstacle := host.Of(r.World).Children().ObstacleInC
-	withoutC := maps.Clone(s.latest.around.Processes.WithoutC)
-	withoutC[obstacle.Package] = obstacle.What
-	s.latest.around.Processes.WithoutC = withoutC
-	return s.again()
+// counts reports whether a run has a violation that somebody will be told of.
+func (s *series) counts(r *Result) bool {
+	return r.Verdict == checkers.Violated && s.latest.around.Purpose.RepeatsFailure() && !r.hurried
 }
 
 // refusesSecondNodes reports whether an invariant has found that it can't start second nodes safely, or whether those may
@@ -228,7 +194,7 @@ func (s *series) dropSecondNodes(first *Result) (*Result, error) {
 	// The second nodes explain the failure only if it comes back with them.
 	with, err := s.aside(first.attempt, 0)
 	if err == nil && failsOnlyOnce(first, with) {
-		setNotRepeatable(without, first, dependsOnOutside)
+		setNotRepeatable(without, first, guests.DependsOnOutside)
 	}
 	return without, err
 }
@@ -245,7 +211,7 @@ func (s *series) checkThoroughly(quick *Result) (*Result, error) {
 	}
 	again, err := s.again()
 	if err == nil && failsOnlyOnce(quick, again) {
-		setNotRepeatable(again, quick, dependsOnOutside)
+		setNotRepeatable(again, quick, guests.DependsOnOutside)
 	}
 	return again, err
 }

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 
@@ -129,7 +129,7 @@ func (r *Replicas) report(name string, position uint64, value string) report {
 // record keeps a report for the steps of a recorded run of nodes. In other runs it returns nil.
 func (r *Replicas) record(said report, restored bool) *sketch.Report {
 	trace := r.world.Trace()
-	if trace == nil || host.Of(r.world).HasMachines() {
+	if trace == nil || ability.Any(r.world, ability.RunThreads) {
 		return nil
 	}
 	// A test may report whole logs after each event. Only what is new belongs to a step.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -53,7 +53,7 @@ func (c *Client) AwaitCalm() {
 	c.AwaitHeal()
 	r := c.workload.run
 	w := r.world
-	calm := func() bool { return !r.operator.busy() && host.Of(w).StopsEnd() <= w.Now() }
+	calm := func() bool { return !r.operator.busy() && life.StopsEnd(w) <= w.Now() }
 	c.process().Await("a pause until actions and stops have ended", calm)
 }
 

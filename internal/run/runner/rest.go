@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -80,7 +80,7 @@ func (r *run) drawRest() {
 		return
 	}
 	r.rest.thorough = answer == thorough
-	if host.Of(r.world).HasMachines() { // nothing else is frozen
+	if ability.Any(r.world, ability.RunThreads) { // nothing else is frozen
 		r.rest.sampled = choice.NewStream(r.source, "rest", "without freezing").N(restsPerSample) == 1
 	}
 

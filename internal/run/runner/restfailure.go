@@ -10,7 +10,8 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/run/guests"
 )
 
 // A run that skips time freezes its machines, which may break correct code: see skip.go. So if it does not hold, a patient
@@ -48,7 +49,7 @@ func (s *series) waitForReal(hasty *Result) (*Result, error) {
 			return nil, err
 		}
 		if failsOnlyOnce(hasty, again) {
-			setNotRepeatable(patient, hasty, dependsOnOutside)
+			setNotRepeatable(patient, hasty, guests.DependsOnOutside)
 		}
 	}
 	return s.adopt(patient)
@@ -70,7 +71,7 @@ func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error
 		return nil, err
 	}
 	events := uint64(restEvents)
-	if !host.Of(hasty.World).HasMachines() { // nothing was frozen, so the hasty run has had all those events too
+	if !ability.Any(hasty.World, ability.RunThreads) { // nothing was frozen, so the hasty run has had all those events too
 		events = math.MaxUint64 / 2
 	}
 	patient, err := s.wait(length, events)

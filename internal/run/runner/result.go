@@ -8,7 +8,6 @@ import (
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -70,10 +69,9 @@ type phases struct {
 
 // inSeries is what a result tells the series that its run belongs to.
 type inSeries struct {
-	run       *run    // nil if a test has driven the world
-	attempt   attempt // that has made the run
-	hurried   bool    // see [surroundings.Purpose.MayHurry]
-	isolation machine.Isolation
+	run     *run    // nil if a test has driven the world
+	attempt attempt // that has made the run
+	hurried bool    // see [surroundings.Purpose.MayHurry]
 }
 
 // NotInjected returns the entries of the plan that did not occur.

@@ -48,7 +48,7 @@ func (s *series) review(failed *Result) (*Result, error) {
 	if err != nil || counting == failed {
 		return counting, err
 	}
-	s.confirmed = false // the retrial may have a failure of its own
+	s.forgetConfirmations() // the retrial may have a failure of its own
 	return s.adopt(counting)
 }
 

@@ -10,11 +10,12 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/shadow"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/models"
@@ -60,7 +61,7 @@ func (s *Scenario) runOnce(ctx context.Context, a attempt) (*Result, error) {
 	if err := r.execute(result); err != nil {
 		return nil, err
 	}
-	if err := host.Of(r.world).NoMachines(); err != nil { // a client was the first to need one
+	if err := guests.Of(r.world).Err(); err != nil { // a client was the first to need one
 		return nil, err
 	}
 	if err := misuse(r.world.Violations()); err != nil {
@@ -124,7 +125,7 @@ func (s *Scenario) newRun(ctx context.Context, a attempt) *run {
 	}
 	r.world = config.newWorld(ctx, r.source)
 	around.Driver, around.Origin = r, s.ID+s.origin
-	host.Of(r.world).SetSurroundings(around)
+	surroundings.Set(r.world, around)
 	if !s.general { // a bundled scenario has no code of the user, and a test of its own for that
 		watch.Guard(r.world, false)
 	}
@@ -146,9 +147,9 @@ func (r *run) build(values Values) {
 		}
 	}()
 	given := maps.Clone(values) // resolve adds to them
-	host.Of(w).SetBuilder(func(other *engine.World) { r.scenario.Build((*sim.World)(other), given, r.config.Mistake) })
+	surroundings.Of(w).Rebuild = func(other *engine.World) { r.scenario.Build((*sim.World)(other), given, r.config.Mistake) }
 	w.CatchPanic("building the world", func() { r.setup = r.scenario.Build((*sim.World)(w), values, r.config.Mistake) })
-	host.Of(w).SetBuilder(nil)
+	surroundings.Of(w).Rebuild = nil
 	shadow.Of(w).SetTwin(r.twin, r.mayHave)
 	if ready := engine.Attached[ReadyMade](w); ready != nil {
 		r.setup.ready = *ready
@@ -160,7 +161,7 @@ func (r *run) build(values Values) {
 // parameters and its configuration.
 func (r *run) prepare(result *Result) error {
 	w, config := r.world, &result.Config
-	if err := host.Of(w).NoMachines(); err != nil {
+	if err := guests.Of(w).Err(); err != nil {
 		return err
 	}
 	result.ownSizes = r.setup.sizes()
@@ -207,7 +208,7 @@ func (r *run) prepare(result *Result) error {
 // orderLinks honours [Setup.Ordered]. Machines have a TCP of their own, whose connections must be able to overtake each other.
 func (r *run) orderLinks() {
 	w := r.world
-	if !host.Of(w).HasMachines() {
+	if !ability.Any(w, ability.Connect) {
 		w.Network().Impose(network.Condition{Ordered: true})
 		return
 	}

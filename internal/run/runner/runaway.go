@@ -4,7 +4,7 @@ import (
 	"context"
 	"runtime"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 )
 
 // The trace of a system that runs away would take gigabytes, and nobody reads more than its beginning.
@@ -62,7 +62,7 @@ func (r *run) setLimits() {
 	switch {
 	case r.runaway != nil:
 		r.world.CutShort(r.runaway)
-	case r.config.LowLimits && !host.Of(r.world).HasMachines():
+	case r.config.LowLimits && !ability.Any(r.world, ability.RunThreads):
 		r.world.LowerLimits()
 	}
 }

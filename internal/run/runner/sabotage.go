@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
@@ -82,7 +82,7 @@ func (s *saboteur) wipeDisks() {
 		servers = slices.Concat(servers, s.setup.Reliable)
 	}
 	for _, id := range servers {
-		restore := host.Of(s.world).SnapshotDisk(id)
+		restore := life.Of(s.world, id).Snapshot()
 		s.at(at, func() { s.reboot(id, restore, "comes back with a wiped disk") })
 	}
 }
@@ -97,11 +97,11 @@ func (s *saboteur) restoreOldDisk() {
 	snapshots := make(map[sim.NodeID]func())
 	s.at(earlier, func() {
 		for _, id := range s.crashable() {
-			snapshots[id] = host.Of(w).SnapshotDisk(id)
+			snapshots[id] = life.Of(w, id).Snapshot()
 		}
 	})
 	s.at(at, func() {
-		candidates := slices.DeleteFunc(s.crashable(), func(id sim.NodeID) bool { return !host.Of(w).UsesDisk(id) })
+		candidates := slices.DeleteFunc(s.crashable(), func(id sim.NodeID) bool { return !life.Of(w, id).KeepsData() })
 		if len(candidates) == 0 {
 			return
 		}
@@ -115,7 +115,7 @@ func (s *saboteur) reboot(id sim.NodeID, restore func(), what string) {
 	if restore == nil {
 		return
 	}
-	host.Of(s.world).Reboot(id, func() {
+	life.Of(s.world, id).Reboot(func() {
 		restore()
 		s.strike(id, what)
 	})
@@ -126,7 +126,7 @@ func (s *saboteur) retireServers() {
 	s.at(s.moment(), func() {
 		for _, id := range s.world.Servers() {
 			s.strike(id, "goes down for good")
-			host.Of(s.world).Retire(id)
+			life.Of(s.world, id).Retire()
 		}
 	})
 }

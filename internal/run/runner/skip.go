@@ -4,8 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
 
@@ -34,14 +35,14 @@ const (
 // isService reports whether the world is that of a service, which may work in the background.
 func (r *run) isService() bool {
 	w := r.world
-	if !host.Of(r.world).HasMachines() {
+	if !ability.Any(r.world, ability.Connect) {
 		return false
 	}
 	needed, _ := r.dependencies()
-	if r.setup.readyMade() || r.setup.Ready != nil || len(needed) > 0 || slices.ContainsFunc(r.servers, host.Of(w).Stock) {
+	if r.setup.readyMade() || r.setup.Ready != nil || len(needed) > 0 || ability.Any(w, ability.Stock) {
 		return true
 	}
-	examined := host.Of(w).Evidence()
+	examined := watch.Examined(w).Sum()
 	return examined.Count(evidence.Requests) > 0
 }
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -101,7 +101,7 @@ func (p *planner) deadConnections() (plan faults.Plan) {
 // serversWithDisks returns the servers whose use of their disks is under test.
 func (p *planner) serversWithDisks() (servers []sim.NodeID) {
 	for id := sim.NodeID(1); int(id) <= p.shape.Nodes; id++ {
-		stock := slices.Contains(p.shape.Databases, id) || host.Of(p.world).Stock(id)
+		stock := slices.Contains(p.shape.Databases, id) || ability.Can(p.world, id, ability.Stock)
 		if !stock && !slices.Contains(p.shape.Reliable, id) {
 			servers = append(servers, id)
 		}

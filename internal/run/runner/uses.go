@@ -3,8 +3,9 @@ package runner
 import (
 	"slices"
 
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -91,7 +92,9 @@ func (r *run) completedAction(name string) bool {
 func (r *run) overlappedActions(string) bool { return r.operator.overlapped }
 
 // tookOffer is for the code on machines. The world itself counts the alternatives of nodes, declared or not.
-func (r *run) tookOffer(name string) bool { return host.Of(r.world).TookOffer(name) }
+func (r *run) tookOffer(name string) bool {
+	return ability.Any(r.world, ability.OfferFaults) && watch.Examined(r.world).Evidence.Count(evidence.Offered(name)) > 0
+}
 
 func (r *run) struckKinds(string) bool { return r.injector.StruckAt(r.setup.Kinds, nil) }
 

@@ -11,8 +11,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/plugin/watch/figures"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/run/guests"
 )
 
 // decide gives the result of a run its verdict, after the phases have ended and before the world is closed.
@@ -136,10 +135,7 @@ func (r *run) unsupported(found []checkers.Violation) reason.Reason {
 			return reason.New(reason.Unsupported, v.Checker+": "+v.Message)
 		}
 	}
-	if !host.Of(r.world).HasMachines() {
-		return reason.Reason{}
-	}
-	doubt := machine.Doubt(found[0].Checker + ": " + found[0].Message)
+	doubt := guests.Of(r.world).Doubt(found[0].Checker + ": " + found[0].Message)
 	if doubt == "" {
 		return reason.Reason{}
 	}

@@ -12,18 +12,22 @@ import (
 	"errors"
 	"fmt"
 
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 )
 
 // Nodes is what a world needs to start second nodes.
 type Nodes struct {
-	*host.Host
+	*engine.World
+	Examined *watch.Examination // of the world
+
 	wanted  bool
 	twin    *engine.World // nil if there is none
 	lacking string        // why there is none
@@ -38,7 +42,7 @@ type Nodes struct {
 func Of(w *engine.World) *Nodes {
 	nodes := engine.Attached[Nodes](w)
 	if nodes == nil {
-		nodes = &Nodes{Host: host.Of(w)}
+		nodes = &Nodes{World: w, Examined: watch.Examined(w)}
 		w.Attach(nodes)
 	}
 	return nodes
@@ -57,10 +61,10 @@ func (w *Nodes) NeedsTwin() bool {
 // whyNoTwin returns why a world that has just been built can have no twin, or "".
 func (w *Nodes) whyNoTwin() string {
 	switch {
-	case w.Surroundings().NoSecondNodes:
+	case surroundings.Of(w.World).NoSecondNodes:
 		return "a restarted node gets state from variables of the test, or changes them, as a second node would too. " +
 			"Keep a node's state on Env.Disk, and declare the test's variables inside the function that builds the world"
-	case w.HasMachines():
+	case ability.Any(w.World, ability.RunThreads):
 		return "the world has machines or programs, and can't be built a second time beside them"
 	case w.Counts().Events > 0:
 		return "the function that builds the world also runs it"
@@ -107,7 +111,7 @@ func (w *Nodes) SecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, err
 	twin.Skip(w.Now())
 	a := twin.Actor(server)
 	return w.startApart(w.Actor(server), disk, func() sim.Node {
-		node := host.Of(twin).NewNode(server, w.NextVersion(server))
+		node := versions.NewNode(twin, server, versions.Next(w.World, server))
 		if watch.IsSameNode(node, a.LastNode) {
 			panic(errSameNode)
 		}
@@ -122,7 +126,7 @@ func (w *Nodes) SecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, err
 func (w *Nodes) OwnSecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, error) {
 	a := w.Actor(server)
 	return w.startApart(a, disk, func() sim.Node {
-		node := w.NewNode(server, w.NextVersion(server))
+		node := versions.NewNode(w.World, server, versions.Next(w.World, server))
 		if watch.IsSameNode(node, a.LastNode) { // which must not be started while it runs
 			panic(errSameNode)
 		}
@@ -134,7 +138,7 @@ func (w *Nodes) OwnSecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, 
 // without any.
 func (w *Nodes) RefuseSecondNodes(server sim.NodeID) {
 	w.unfaithful = true
-	w.Unsupported("needs a second node", "a restarted node of %s gets state from variables of the test", w.Name(server))
+	w.Violate(string(reason.Unsupported), "needs a second node", "a restarted node of %s gets state from variables of the test", w.Name(server))
 }
 
 // RefusesSecondNodes reports whether RefuseSecondNodes has been called.
@@ -145,7 +149,7 @@ func (w *Nodes) StartedSecondNodes() bool { return w.started }
 
 // SamplesInvariants reports whether the run may leave out second nodes, to save time.
 func (w *Nodes) SamplesInvariants() bool {
-	return w.Surroundings().Checks == surroundings.Sampled
+	return surroundings.Of(w.World).Checks == surroundings.Sampled
 }
 
 // NoteSampledFailure says that an invariant has failed in a run that checks only some of its occasions.
@@ -164,7 +168,7 @@ func (w *Nodes) startApart(a *engine.Actor, disk *simdisk.Disk, newNode func() s
 	defer w.Mute(false)
 	if w.Trace() != nil { // what it prints belongs to no step
 		record.Of(w.World).RecordOutput()
-		defer w.Surroundings().Output.Take()
+		defer surroundings.Of(w.World).Output.Take()
 	}
 	defer func() {
 		thrown := recover()

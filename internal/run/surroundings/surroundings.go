@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"sync/atomic"
 
+	"seedbed.example/internal/base/console"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steer"
-	"seedbed.example/internal/realcode/child"
-	"seedbed.example/internal/realcode/console"
-	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/sim/history"
 )
@@ -29,7 +29,7 @@ type Run struct {
 	NoSecondNodes bool
 
 	// Processes says in which processes programs run.
-	Processes child.Options
+	Processes Processes
 
 	// Brief is what a workload that reviews a failure tells its counterpart in another run, and otherwise nil.
 	Brief any
@@ -60,8 +60,44 @@ type Run struct {
 	// Watch is nil if no watchdog looks after the run.
 	Watch *Watch
 
+	// Rebuild calls the function that is building the world for another world, and is nil once that function has returned.
+	Rebuild func(other *engine.World)
+
+	// IsAuxiliary is set in such another world. It only prepares something for the run, such as a migrated database.
+	IsAuxiliary bool
+
 	// Driver is nil until package scenarios has made the world, or a check of it.
 	Driver Driver
+}
+
+// Processes says in which processes the programs of a run are started.
+type Processes struct {
+	// New gives each life a new process.
+	New bool
+	// Debug is the name of a program, and DebugStart the start of it, from 1, that runs under a debugger.
+	Debug      string
+	DebugStart int
+	// WithoutC has the main packages that are built without cgo if they can be, each with the reason.
+	WithoutC map[string]string
+}
+
+// Of returns the surroundings of a world, which are the zero value until [Set] is called.
+func Of(w *engine.World) *Run {
+	around := engine.Attached[Run](w)
+	if around == nil {
+		around = new(Run)
+		w.Attach(around)
+	}
+	return around
+}
+
+// Set gives a new world its surroundings, before anything is added to it.
+func Set(w *engine.World, around Run) {
+	*Of(w) = around
+	if w.Trace() != nil {
+		recorder := record.Of(w)
+		recorder.Output, recorder.BreakAt = around.Output, around.BreakAt
+	}
 }
 
 // Checks is a value of [Run.Checks]. A run in which a check that is not thorough finds something is made again.
@@ -86,8 +122,8 @@ func NewOrigin() string { return fmt.Sprint("#", origins.Add(1)) }
 
 // A Watch is what a run shares with its watchdog. Any goroutine may use it.
 type Watch struct {
-	Claim    machine.Claim
-	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
+	// OfHost is what the real code of the run shares: see host.NewWatch.
+	OfHost any
 
 	// Violation is the first one of a run that has then ended its goroutine, and so has no result.
 	Violation atomic.Pointer[string]

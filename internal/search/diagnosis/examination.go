@@ -70,7 +70,7 @@ func examine(r *runner.Result) *examination {
 	case why.Kind == reason.Endless:
 		x.ending, x.message = stalled, why.Text
 	}
-	if !host.Of(r.World).HasMachines() && x.ending != neverReady {
+	if !r.Inventory().Machines && x.ending != neverReady {
 		return nil
 	}
 	x.World = host.Of(r.World).Startup()

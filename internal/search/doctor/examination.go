@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os/exec"
 
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -74,7 +73,7 @@ func (e Examination) compareInProcess(ctx context.Context, report *Report) (firs
 			e.FirstRun(Line{Seed: config.Seed, Hash: a.hash})
 		}
 		if a.hash != b.hash || plain.Hash != a.runHash {
-			if host.Of(plain.World).HasMachines() {
+			if plain.Inventory().Machines {
 				e.StopClock = nil // machines have a clock of their own
 			}
 			report.Finding, err = e.examine(ctx, config, "in this process", plain.Hash, a, b)

@@ -8,13 +8,11 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"sync"
 
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
-	"seedbed.example/sim"
 )
 
 // Program returns the hash of this program's executable file. Other programs may give other results for the same
@@ -37,28 +35,19 @@ var Program = sync.OnceValues(func() (string, error) {
 // Builds builds the binaries that the world of a run has as programs, and returns their hash, or "" if there are none.
 // They are not part of [Program], but decide the results as much.
 func (e Executor) Builds(ctx context.Context, config runner.Config) (string, error) {
-	config.EventLimit = 1        // only the world is needed
-	var watch surroundings.Watch // which knows the binaries even if the run is stuck
-	_, err := e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial, Watch: &watch})
+	config.EventLimit = 1    // only the world is needed
+	watch := host.NewWatch() // which knows the binaries even if the run is stuck
+	_, err := e.run(ctx, config, surroundings.Run{Purpose: surroundings.Trial, Watch: watch})
 	_, stuck := errors.AsType[*StuckError](err)
 	if err != nil && !stuck {
 		return "", err
 	}
-	children := watch.Children.Load()
+	children := host.WatchIn(watch).Children.Load()
 	if children == nil {
 		return "", nil
 	}
 	return fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, children.Builds()))), nil
 }
 
-// HasPrograms reports whether a run has child processes.
-func HasPrograms(r *runner.Result) bool {
-	return r.World != nil && len(host.Of(r.World).Children().Builds()) > 0
-}
-
-// HasDatabase reports whether a run has a real server.
-func HasDatabase(r *runner.Result) bool {
-	w := r.World
-	isDatabase := func(id sim.NodeID) bool { return host.Of(w).Database(int(id)) != nil }
-	return w != nil && slices.ContainsFunc(w.Servers(), isDatabase)
-}
+// WriteInputs writes a text that changes with the commands of a run, their files, and the schemas of its databases.
+func WriteInputs(out io.Writer, r *runner.Result) { host.Of(r.World).WriteInputs(out) }

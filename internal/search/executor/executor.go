@@ -12,9 +12,9 @@ import (
 	"os/exec"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/plugin/conduct/steer"
 	"seedbed.example/internal/realcode/child"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -74,7 +74,7 @@ func (e Executor) Repeat(ctx context.Context, config runner.Config) (*runner.Res
 }
 
 // inNewProcesses is for a run that is expected to fail. In used processes it would have to be made twice.
-var inNewProcesses = surroundings.Run{Processes: child.Options{New: true}}
+var inNewProcesses = surroundings.Run{Processes: surroundings.Processes{New: true}}
 
 // Run makes one run, like [runner.Scenario.Run]. It returns a [StuckError] if the run does not end, and returns
 // soon after ctx has ended in any case.
@@ -90,7 +90,7 @@ func (e Executor) Try(ctx context.Context, config runner.Config) (*runner.Result
 // Confirm returns a result of [Executor.Try] or of a pool for trials in the form that may be reported. It repeats the
 // run if that was made in a worker process or in haste, or if a program had the process of an earlier start.
 func (e Executor) Confirm(ctx context.Context, tried *runner.Result) (*runner.Result, error) {
-	if tried.World != nil && !host.Of(tried.World).Children().Reused() && !e.Hasty {
+	if tried.World != nil && !tried.Inventory().ReusedProcess && !e.Hasty {
 		return tried, nil
 	}
 	return e.run(ctx, tried.Config, inNewProcesses)
@@ -142,7 +142,7 @@ func (e Executor) run(ctx context.Context, config runner.Config, around surround
 		around.Purpose = surroundings.Candidate
 	}
 	if around.Watch == nil {
-		around.Watch = new(surroundings.Watch)
+		around.Watch = host.NewWatch()
 	}
 	dog := &watchdog{
 		pool: e.pool, seed: &config.Seed, watch: around.Watch,

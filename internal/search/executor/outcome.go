@@ -7,7 +7,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/diagnosis"
@@ -109,7 +108,7 @@ func outcomeOf(r *runner.Result, trial bool) *Outcome {
 		o.Unreached = unreached(r)
 		o.Unstarted = diagnosis.Suspect(r)
 		o.Lacking = diagnosis.MayExplain(r)
-		o.Hurried = host.Of(r.World).Hurried()
+		o.Hurried = r.Inventory().Hurried
 		if r.Config.Plan != nil {
 			o.Terms = new(Terms(run.Terms()))
 		}

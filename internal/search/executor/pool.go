@@ -11,7 +11,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
@@ -71,7 +70,7 @@ func (e Executor) Start(ctx context.Context) *Pool {
 func (e Executor) StartTrials(ctx context.Context, original *runner.Result) *Pool {
 	p := e.newPool(ctx)
 	p.SetPurpose(surroundings.Trial)
-	machines := host.Of(original.World).HasMachines()
+	machines := original.Inventory().Machines
 	p.machines.Store(machines)
 	first := warmUp(original)
 	for i, w := range p.newWorkers() {

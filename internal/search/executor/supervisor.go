@@ -3,9 +3,9 @@ package executor
 import (
 	"context"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/console"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
@@ -45,7 +45,7 @@ func (e Executor) Supervise(search func(*Supervisor)) error {
 // Run gives drive an empty world, and closes that afterwards, even if drive panics. A run that is to be reported has a
 // trace, and a new process for each start of a program. Guard is [sim.Options.Guard].
 func (s *Supervisor) Run(choices choice.Source, reported, guard bool, drive func(*sim.World)) {
-	dog := &watchdog{watch: new(surroundings.Watch), done: make(chan struct{}), output: console.Divert(reported, 0)}
+	dog := &watchdog{watch: host.NewWatch(), done: make(chan struct{}), output: console.Divert(reported, 0)}
 	s.begun <- dog
 	defer func() {
 		close(dog.done)
@@ -57,7 +57,7 @@ func (s *Supervisor) Run(choices choice.Source, reported, guard bool, drive func
 	around.Processes.New = reported
 	w := (*engine.World)(runner.NewWorld(sim.Options{Choices: choices, Record: reported, Guard: guard}))
 	w.UseMonitor(&dog.monitor)
-	host.Of(w).SetSurroundings(around)
+	surroundings.Set(w, around)
 	watch.Guard(w, false)
 	defer w.Close()
 	drive((*sim.World)(w))

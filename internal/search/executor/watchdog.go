@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/console"
+	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/run/surroundings"
 )
@@ -70,7 +71,7 @@ func (w *watchdog) await(ctx context.Context) error {
 	// Each stop still costs one look, so there are many.
 	const fewestLooks, longestInterval = 10, 100 * time.Millisecond
 	interval := min(max(w.stuckAfter/fewestLooks, 1), longestInterval)
-	w.watch.Claim.Watch()
+	host.WatchIn(w.watch).Claim.Watch()
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
 	for {
@@ -101,7 +102,7 @@ func (w *watchdog) awaitStop(ctx context.Context) error {
 
 // look returns an error if the run is stuck, or waits for one that is.
 func (w *watchdog) look(sinceLast time.Duration) error {
-	if err := w.watch.Claim.Blocked(); err != nil {
+	if err := host.WatchIn(w.watch).Claim.Blocked(); err != nil {
 		return err
 	}
 	advanced := w.monitor.Advanced()
@@ -130,14 +131,14 @@ func (w *watchdog) giveUp() *StuckError {
 	if program != "" {
 		stuck.Stacks = program // without that program, the run ends and gives back the machines
 	} else {
-		w.watch.Claim.GiveUp(stuck)
+		host.WatchIn(w.watch).Claim.GiveUp(stuck)
 	}
 	return stuck
 }
 
 // interruptProgram ends the child process for which the run waits, and returns its stack, or "" if there is none.
 func (w *watchdog) interruptProgram() string {
-	children := w.watch.Children.Load()
+	children := host.WatchIn(w.watch).Children.Load()
 	if children == nil {
 		return ""
 	}

@@ -9,7 +9,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
@@ -58,7 +57,7 @@ func (w *worker) joinWhenReady(first job) {
 // warmUp returns the first job of a process for trials. Its first run with programs or a database takes seconds, so it
 // makes one whose result nobody needs.
 func warmUp(original *runner.Result) job {
-	if !HasPrograms(original) && !HasDatabase(original) {
+	if len(original.Inventory().Programs) == 0 && original.Inventory().Postgres == "" {
 		return job{Ping: true}
 	}
 	config := original.Config
@@ -145,14 +144,14 @@ func (w *worker) runHere(config runner.Config, expected []checkers.Violation) *O
 	if err != nil {
 		return w.withoutResult(config.Seed, err, expected)
 	}
-	if host.Of(result.World).HasMachines() {
+	if result.Inventory().Machines {
 		p.machines.Store(true)
 	}
 	if repeats && result.Verdict == checkers.Holds {
 		result.SetUnknown(reason.New(reason.NotRepeatable, "the run failed in a worker process, "+
 			"and held when it was repeated: it depends on something outside of its world"))
 	}
-	if p.executor.Observe != nil && !host.Of(result.World).Hurried() {
+	if p.executor.Observe != nil && !result.Inventory().Hurried {
 		p.executor.Observe(result)
 	}
 

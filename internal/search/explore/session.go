@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/reason"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/store"
 )
@@ -101,7 +100,7 @@ func worldHash(ctx context.Context, h *Hunt) string {
 	}
 	sum := sha256.New()
 	fmt.Fprintln(sum, result.Hash, result.Verdict)
-	host.Of(result.World).WriteInputs(sum)
+	executor.WriteInputs(sum, result)
 	return fmt.Sprintf("+%.8x", sum.Sum(nil))
 }
 

@@ -10,7 +10,6 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/crashloop"
 )
 
 // NeverHeld returns the situations that nodes asked about with Sometimes and
@@ -167,7 +166,7 @@ func situationGap(situation string, runs uint64) gap {
 		"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call",
 		runs >= CoverageRuns,
 	}
-	if machine, ok := crashloop.MachineOf(situation); ok {
+	if machine, ok := evidence.MachineOf(situation); ok {
 		g.advice = fmt.Sprintf("If the program of %s keeps exiting, it may lack a peer that has ended: "+
 			"see its output in the trace of a seed. If that is intended, list it in Setup.MayExit", machine)
 	}

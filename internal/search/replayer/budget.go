@@ -1,10 +1,6 @@
 package replayer
 
-import (
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/executor"
-)
+import "seedbed.example/internal/run/runner"
 
 // Every test makes the search for each of its saved failures, so that is short. It is limited by runs and events, and not by
 // time, so that its result is the same on every computer.
@@ -30,7 +26,7 @@ type budget struct {
 
 // isCostly reports whether a run has real code, and so takes many times as long as one of state machines.
 func isCostly(r *runner.Result) bool {
-	return host.Of(r.World).HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r)
+	return !r.Inventory().IsEmpty()
 }
 
 // nearbyBudget returns the length of the search near the plan.

@@ -4,10 +4,8 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/origin"
-	"seedbed.example/internal/realcode/child"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/store"
 )
 
@@ -15,7 +13,7 @@ import (
 func (r savedRun) foreignOrigin(result *runner.Result, now store.Versions) *origin.Origin {
 	saved := origin.Origin{Platform: r.Versions.Platform, Sources: r.Versions.Sources}
 	isForeign := saved.ForeignToNodes()
-	if host.Of(result.World).HasMachines() || executor.HasPrograms(result) {
+	if result.Inventory().HasCode() {
 		isForeign = saved.Foreign(now.Platform)
 	}
 	if !isForeign || result.Hash == r.TraceHash || r.Violation == nil {
@@ -26,7 +24,7 @@ func (r savedRun) foreignOrigin(result *runner.Result, now store.Versions) *orig
 
 // samePrograms reports whether the programs of a run have the code of the saved ones.
 func (r savedRun) samePrograms(now store.Versions) bool {
-	return slices.EqualFunc(r.Versions.Programs, now.Programs, func(a, b child.Build) bool {
+	return slices.EqualFunc(r.Versions.Programs, now.Programs, func(a, b guests.Build) bool {
 		return a.Sources == b.Sources && a.Version == b.Version && a.Modules == b.Modules
 	})
 }

@@ -10,9 +10,9 @@ import (
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/sim"
 )
@@ -40,7 +40,7 @@ func afterBuild(s *runner.Scenario, f func(*sim.World, *runner.Setup)) *runner.S
 	other := *s
 	other.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		setup := s.Build(w, values, mistake)
-		if host.Of((*engine.World)(w)).Purpose() == nil { // another one only serves the world of the run
+		if !surroundings.Of((*engine.World)(w)).IsAuxiliary { // another one only serves the world of the run
 			f(w, &setup)
 		}
 		return setup

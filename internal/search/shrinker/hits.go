@@ -8,9 +8,9 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/envelope"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -58,7 +58,7 @@ func (sh *shrinker) hitsOf(entry faults.Entry) (runner.Config, faults.Plan) {
 	config.Decisions = new(choicelog.Recorder)
 	watched.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
 		world := (*engine.World)(w)
-		if host.Of(world).Purpose() != nil { // this world only serves that of the run
+		if surroundings.Of(world).IsAuxiliary { // this world only serves that of the run
 			return sh.Scenario.Build(w, values, mistake)
 		}
 		// A run with machines may be made several times, and only the last one counts.

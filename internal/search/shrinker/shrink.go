@@ -10,7 +10,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -182,7 +181,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *runner.Result) *shrinker
 	sh := &shrinker{
 		Shrink: s, ctx: ctx, stated: details.Stated(), clients: clientNames(given),
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
-		machines: host.Of(given.World).HasMachines(), programs: executor.HasPrograms(given), database: executor.HasDatabase(given),
+		machines: given.Inventory().Machines, programs: len(given.Inventory().Programs) > 0, database: given.Inventory().Postgres != "",
 		unfair:  !details.Allowance().Expects(given.Plan),
 		service: details.IsService(), hasty: details.IsService(), skipsWaits: details.IsReadyMade(),
 		failed: make(map[fingerprint]bool),

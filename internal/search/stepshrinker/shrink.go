@@ -12,7 +12,6 @@ import (
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/plugin/conduct/steplist"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -90,7 +89,7 @@ func (s Shrink) From(ctx context.Context, failed *runner.Result) (*runner.Result
 
 // ofNodes reports whether all events of a run are those of state machines and processes.
 func ofNodes(r *runner.Result) bool {
-	return !host.Of(r.World).HasMachines() && !executor.HasPrograms(r) && !executor.HasDatabase(r)
+	return r.Inventory().IsEmpty()
 }
 
 func (m *minimizer) configOf(c candidate, trial *steplist.Trial) runner.Config {

@@ -11,9 +11,8 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/base/origin"
-	"seedbed.example/internal/realcode/child"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/runspec"
 	"seedbed.example/sim"
@@ -52,8 +51,8 @@ type Versions struct {
 	Platform string `json:"platform,omitempty"` // such as "linux/amd64"; up to version 4, a run of nodes may lack it
 	Sources  string `json:"sources,omitempty"`  // a hash of the code of the run's test, if that was at hand
 
-	Programs []child.Build `json:"programs,omitempty"` // the binaries of a run with programs
-	Postgres string        `json:"postgres,omitempty"` // of a run with a database, such as "15.18"
+	Programs []guests.Build `json:"programs,omitempty"` // the binaries of a run with programs
+	Postgres string         `json:"postgres,omitempty"` // of a run with a database, such as "15.18"
 }
 
 // NewRepro returns the repro of a run, and of its partner if it has one.
@@ -71,7 +70,7 @@ func NewRepro(r *runner.Result) *Repro {
 		listed.Only = r.Config.Steps != nil
 		repro.Listed, repro.Steps = listed, nil
 	}
-	if repro.Mistake == "" || host.Of(r.World).HasMachines() || len(repro.Versions.Programs) > 0 { // no change of the code fixes an injected bug of nodes
+	if repro.Mistake == "" || r.Inventory().HasCode() { // no change of the code fixes an injected bug of nodes
 		repro.Versions.Sources = origin.OwnSources()
 	}
 	if !pair.General() { // the code of a bundled scenario is not the user's to change
@@ -88,28 +87,24 @@ func NewRepro(r *runner.Result) *Repro {
 func VersionsOf(r *runner.Result) Versions {
 	v := Versions{Go: runtime.Version(), Code: CodeVersion(), Disk: DiskVersion, Platform: origin.PlatformOfNodes}
 	info, ok := debug.ReadBuildInfo()
-	if ok && (host.Of(r.World).HasMachines() || len(host.Of(r.World).Children().Builds()) > 0) {
+	inventory := r.Inventory()
+	if ok && inventory.HasCode() {
 		modules := make([]string, len(info.Deps))
 		for i, m := range info.Deps {
 			modules[i] = m.Path + "@" + m.Version
 		}
 		v.Modules = strings.Join(modules, " ")
 		v.Platform = origin.Platform()
-		v.Programs = host.Of(r.World).Children().Builds()
+		v.Programs = inventory.Programs
 	}
-	for _, id := range r.World.Servers() {
-		database := host.Of(r.World).Database(int(id))
-		if database != nil {
-			v.Postgres = database.Version()
-		}
-	}
+	v.Postgres = inventory.Postgres
 	return v
 }
 
 // SamePrograms reports whether the programs are built from the same versions and with the same flags. Their own code
 // may differ, as it does after a fix.
 func (v Versions) SamePrograms(other Versions) bool {
-	return slices.EqualFunc(v.Programs, other.Programs, func(a, b child.Build) bool {
+	return slices.EqualFunc(v.Programs, other.Programs, func(a, b guests.Build) bool {
 		a.Sources = b.Sources
 		return a == b || a.Go == "" && b.Go == "" // see OtherNativeFiles
 	})

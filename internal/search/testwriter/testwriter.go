@@ -17,7 +17,6 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/plugin/conduct/steplist"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -52,7 +51,7 @@ func Write(ctx context.Context, r Request) (test string, err error) {
 		return "", fmt.Errorf("%s: want the name of a new file that ends in _test.go", r.Path)
 	case r.Failure.Verdict != checkers.Violated:
 		return "", errors.New("this run does not fail, so there is nothing to write")
-	case host.Of(r.Failure.World).HasMachines():
+	case r.Failure.Inventory().Machines:
 		return "", errors.New("only a failure of nodes can be written as a test: keep the repro file of one with machines or programs")
 	case hasSecret(r.Test):
 		return "", errors.New("the name of the test has a secret, which the new file would have to state: rename the test")

@@ -3,11 +3,11 @@ package triage
 import (
 	"context"
 
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/internal/search/executor"
 )
 
@@ -15,7 +15,7 @@ import (
 // such runs are made here, under the watchdog. Unless repairAfter is 0, the injected bug is taken out after that event.
 func counterfactual(ctx context.Context, s *runner.Scenario, r *runner.Result, config runner.Config,
 	repairAfter uint64) (*runner.Result, error) {
-	script := host.Of(r.World).Surroundings().Script
+	script := surroundings.Of(r.World).Script
 	return executor.Executor{Scenario: s}.RunSteered(ctx, config, script, repairAfter)
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -60,7 +59,7 @@ func Neighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []expl
 func runExperiments(ctx context.Context, s *runner.Scenario, r *runner.Result, all []Experiment) []explain.Neighbor {
 	var neighbors []explain.Neighbor
 	for _, e := range all {
-		if ctx.Err() != nil || host.Of(r.World).HasMachines() && executor.Blocked() != nil {
+		if ctx.Err() != nil || r.Inventory().Machines && executor.Blocked() != nil {
 			break
 		}
 		result, err := counterfactual(ctx, s, r, e.Config, 0)

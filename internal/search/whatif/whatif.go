@@ -16,7 +16,6 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/run/runner"
@@ -45,7 +44,7 @@ type variant struct {
 
 // New returns the session for a recorded run. PathOf returns the file in which a changed run is saved.
 func New(s *runner.Scenario, r *runner.Result, pathOf func(*store.Repro) string) (*Session, error) {
-	if host.Of(r.World).HasMachines() || executor.HasPrograms(r) || executor.HasDatabase(r) {
+	if !r.Inventory().IsEmpty() {
 		return nil, errors.New("the run has machines, programs or a database, but only one of nodes can be changed: " +
 			"seedbed view shows it")
 	}

@@ -7,8 +7,8 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/internal/teach/bundled/cluster"
 	"seedbed.example/protocols/replication/dynamo"
 	"seedbed.example/sim"
@@ -78,7 +78,7 @@ func buildDynamo(w *sim.World, values runner.Values, planted string) runner.Setu
 // key until it gets an answer.
 func (c *dynamoCluster) client(p *runner.Client, client *dynamo.Client, retries int) {
 	p.Each(func(i int) {
-		if server := host.Of((*engine.World)(c.world)).Surroundings().Script.Server(p.Number); server != 0 {
+		if server := surroundings.Of((*engine.World)(c.world)).Script.Server(p.Number); server != 0 {
 			client.Prefer(sim.NodeID(server))
 		}
 		draw := p.Rand("operation").Shrinkable()

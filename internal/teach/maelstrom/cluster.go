@@ -206,7 +206,7 @@ func (c *cluster) unknown(reason string) (checkers.Verdict, []checkers.Violation
 }
 
 func (c *cluster) driver() surroundings.Driver {
-	return host.Of((*engine.World)(c.world)).Surroundings().Driver
+	return surroundings.Of((*engine.World)(c.world)).Driver
 }
 
 // nodeOf returns the node that a client of the history uses.

@@ -353,3 +353,9 @@ func (e *Evidence) Summary() string {
 	}
 	return strings.Join(slices.Concat(examined, damaged, excused), "; ")
 }
+
+// StaysUp ends the name of the situation of each program. Saved hunts have these names as keys.
+const StaysUp = " stays up"
+
+// MachineOf returns the machine that such a situation is about.
+func MachineOf(situation string) (name string, ok bool) { return strings.CutSuffix(situation, StaysUp) }

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/internal/teach/bundled/cluster"
 	"seedbed.example/invariant"
 	"seedbed.example/protocols/raft"
@@ -48,7 +48,7 @@ func buildRaft(w *sim.World, values runner.Values, planted string) runner.Setup 
 	c := &raftCluster{world: w, values: values}
 	w.DescribeWith(kv.Describe)
 	rules := raft.Correct()
-	script := host.Of((*engine.World)(w)).Surroundings().Script
+	script := surroundings.Of((*engine.World)(w)).Script
 	if script != nil && script.NoCheckQuorum {
 		rules.StepDownWithoutQuorum = false
 	}

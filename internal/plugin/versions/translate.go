@@ -1,4 +1,4 @@
-package host
+package versions
 
 import (
 	"errors"
@@ -10,43 +10,11 @@ import (
 	"seedbed.example/internal/core/engine"
 )
 
-// Version is sim.Version, which has its documentation.
-type Version struct {
-	New      func() engine.Node
-	Messages []engine.Message
-	Encode   func(engine.Message) ([]byte, error)
-	Decode   func([]byte) (engine.Message, error)
-}
-
-// AddVersions gives versions to a server that has just been added as a state machine.
-func (w *Host) AddVersions(id engine.NodeID, versions []Version) {
-	a := w.actor(id)
-	a.nodes = versions
-	a.NewNode = func() engine.Node {
-		a.Version = a.version
-		w.facts().Add(w.Cause(), newVersion(a.version))
-		return w.NewNode(id, a.version)
-	}
-	w.Translate = w.translate
-}
-
-// HasNodeVersions reports whether a server is a state machine with versions.
-func (w *Host) HasNodeVersions(id engine.NodeID) bool { return len(w.actor(id).nodes) > 0 }
-
-// NewNode returns a node of a server, without any effect on the run. The version does not matter if the server has none.
-func (w *Host) NewNode(id engine.NodeID, version int) engine.Node {
-	a := w.actor(id)
-	if len(a.nodes) == 0 {
-		return a.NewNode()
-	}
-	return a.nodes[version].New()
-}
-
 // translate is [engine.World.Translate]. It waits for the delivery, since the receiver may get another version until then.
-func (w *Host) translate(p *engine.Packet) (m engine.Message, readable bool) {
-	sender, receiver := w.actor(p.From), w.actor(p.To)
+func (t *table) translate(p *engine.Packet) (m engine.Message, readable bool) {
+	sender, receiver := t.server(p.From), t.server(p.To)
 	writers, readers := sender.nodes, receiver.nodes
-	from, to := p.Version, receiver.Version
+	from, to := p.Version, t.Actor(p.To).Version
 	switch {
 	case len(writers) == 0 && len(readers) == 0:
 		return p.Message, true
@@ -63,13 +31,13 @@ func (w *Host) translate(p *engine.Packet) (m engine.Message, readable bool) {
 	m, err := transcode(p.Message, &writers[from], &readers[to])
 	switch {
 	case errors.Is(err, errNeedsCodec): // which says nothing about the code
-		w.Violate(string(reason.Unsupported), "needs a codec", "%s (version %d) sends %s to %s (version %d), and %v",
-			sender.Name, from, p.Kind.Full, receiver.Name, to, err)
+		t.Violate(string(reason.Unsupported), "needs a codec", "%s (version %d) sends %s to %s (version %d), and %v",
+			t.Name(p.From), from, p.Kind.Full, t.Name(p.To), to, err)
 	case err != nil:
-		w.Violate("versions", p.Kind.Name, "%s (version %d) can't read %s from %s (version %d): %v",
-			receiver.Name, to, p.Kind.Full, sender.Name, from, err)
+		t.Violate("versions", p.Kind.Name, "%s (version %d) can't read %s from %s (version %d): %v",
+			t.Name(p.To), to, p.Kind.Full, t.Name(p.From), from, err)
 	case m == nil:
-		receiver.Log("ignores that message, since version %d decodes it as nil", to)
+		t.Actor(p.To).Log("ignores that message, since version %d decodes it as nil", to)
 	}
 	return m, err == nil && m != nil
 }
