@@ -27,38 +27,32 @@ const leastAdded = time.Second
 func (a age) hasGrown() bool { return a.added+a.waited >= leastAdded }
 
 // ageAt returns the age of things at a time of the run that has passed.
-func (r *run) ageAt(t time.Duration) age {
-	spanEnd := r.setup.Span
-	if r.overtime.lasted > 0 {
-		spanEnd = r.overtime.began
+func (e *expiry) ageAt(t time.Duration) age {
+	spanEnd := e.phases.faultsEnd
+	if e.overtime.lasted > 0 {
+		spanEnd = e.overtime.began
 	}
-	a := age{span: spanEnd - r.origin, afterRest: r.rest.over && t > r.rest.began}
+	a := age{span: spanEnd - e.phases.origin, afterRest: e.rest.over && t > e.rest.began}
 
 	// An outage counts as a part of the rest, so the two don't add up.
-	if !r.choosesFaults() || slices.Contains(r.setup.With, "outage") {
-		a.stated = r.setup.Span - spanEnd
+	if !e.choosesFaults() || slices.Contains(e.setup.With, "outage") {
+		a.stated = e.phases.faultsEnd - spanEnd
 	}
 	if a.afterRest {
-		a.stated = max(a.stated, r.setup.Rest)
+		a.stated = max(a.stated, e.setup.Rest)
 	}
 	sinceSpan := max(t-spanEnd, 0)
 	a.stated = min(a.stated, sinceSpan)
-	a.added = sinceSpan - a.stated + r.clockError()
+	a.added = sinceSpan - a.stated + e.clockError()
 	return a
 }
 
-// choosesFaults reports whether it is the search that has chosen the faults of the run. A test asks for all that a given
-// plan, a list of steps or a script does.
-func (r *run) choosesFaults() bool {
-	return r.drawsPlan && r.setup.ownPlan == nil && r.config.Steps == nil && r.around.Script == nil
-}
-
 // clockError returns how much older than they are wrong clocks may make things seem.
-func (r *run) clockError() time.Duration {
+func (e *expiry) clockError() time.Duration {
 	// Controls let that much time pass, and a given plan may set a clock back by years. No drawn one comes near the limit.
 	const most = 15 * time.Minute
-	return min(r.injector.ClockSpread(r.setup.Span-r.origin), most)
+	return min(e.injector.ClockSpread(e.phases.faultsEnd-e.phases.origin), most)
 }
 
 // ClockError returns how much older than they are wrong clocks may make things seem.
-func (c *Client) ClockError() time.Duration { return c.workload.run.clockError() }
+func (c *Client) ClockError() time.Duration { return c.workload.run.expiry.clockError() }

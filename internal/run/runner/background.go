@@ -50,7 +50,7 @@ const mostVisits = 16
 
 // A backgroundWatch collects the sites of a run.
 type backgroundWatch struct {
-	run       *run
+	phases    *phases
 	servers   []sim.NodeID // whose code is under test
 	databases []sim.NodeID
 	asked     map[int]time.Duration // by client, when it has sent the request that has no answer yet
@@ -59,12 +59,12 @@ type backgroundWatch struct {
 }
 
 // newBackgroundWatch must precede the run. It does not change the run.
-func newBackgroundWatch(r *run, servers []sim.NodeID) *backgroundWatch {
+func newBackgroundWatch(phases *phases, servers, databases []sim.NodeID) *backgroundWatch {
 	b := &backgroundWatch{
-		run: r, servers: servers, databases: r.databases(),
+		phases: phases, servers: servers, databases: databases,
 		asked: make(map[int]time.Duration), visitsOf: make(map[site]*siteVisits),
 	}
-	r.world.Observe(engine.SystemCall|engine.PointReached, b)
+	phases.world.Observe(engine.SystemCall|engine.PointReached, b)
 	return b
 }
 
@@ -110,10 +110,10 @@ func (b *backgroundWatch) isWork(p *observation) bool {
 }
 
 func (b *backgroundWatch) isInBackground(p *observation) bool {
-	if b.run.readiness.pending || p.Uptime < startingTime {
+	if b.phases.pending || p.Uptime < startingTime {
 		return false
 	}
-	for _, client := range b.run.world.Clients() {
+	for _, client := range b.phases.world.Clients() {
 		since, waits := b.asked[int(client)]
 		if waits && p.Now-since < answerTime {
 			return false
@@ -144,7 +144,7 @@ func (b *backgroundWatch) visit(p *observation) {
 		b.sites = append(b.sites, visits)
 	}
 	switch {
-	case p.Now < b.run.setup.Span:
+	case p.Now < b.phases.faultsEnd:
 		visits.inFaultPhase = true
 	case len(visits.later) < mostVisits:
 		visits.later = append(visits.later, p.Now)
@@ -168,7 +168,7 @@ func (b *backgroundWatch) isInFaultPhase(s *siteVisits) bool {
 // does. Sends to a database are left out, since those are mostly polls.
 func (b *backgroundWatch) retrySites() (sites []*siteVisits) {
 	for _, s := range b.sites {
-		isDelayed := len(s.later) > 0 && s.later[0] >= b.run.setup.Span+retryDelay
+		isDelayed := len(s.later) > 0 && s.later[0] >= b.phases.faultsEnd+retryDelay
 		if isDelayed && b.isInFaultPhase(s) && !slices.Contains(b.databases, s.receiver) {
 			sites = append(sites, s)
 		}

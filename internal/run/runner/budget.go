@@ -21,29 +21,28 @@ func Budget(w *engine.World, figure string, limit float64) {
 func (r *run) beginFigures() {
 	meter := figures.Of(r.world)
 	if meter != nil {
-		r.whenReady(func() { meter.Begin(r.setup.Workload.Operations) })
+		r.phases.whenReady(func() { meter.Begin(r.setup.Workload.Operations) })
 	}
 }
 
 // endFigures is called before the rest, whose minutes of heartbeats only some runs have.
-func (r *run) endFigures() {
-	meter := figures.Of(r.world)
+func endFigures(w *engine.World) {
+	meter := figures.Of(w)
 	if meter != nil {
 		meter.End(isAnswered)
 	}
 }
 
-// overruns returns a violation for each figure that is beyond its budget.
-func (r *run) overruns() (found []checkers.Violation) {
-	meter := figures.Of(r.world)
+// overruns returns a violation for each figure that is beyond its budget. A run that is shrunk is judged only by the
+// figures that need no load.
+func overruns(w *engine.World, isShrunk bool) (found []checkers.Violation) {
+	meter := figures.Of(w)
 	if meter == nil {
 		return nil
 	}
-	// A list of steps that a failure was shrunk to has lost most of its load, and so has the script that is written from it.
-	isShrunk := r.followsList() && (r.config.Script == nil || r.config.KeepLimits)
 	for _, o := range meter.Overruns() {
 		if isShrunk && figures.NeedsLoad(o.Figure) {
-			watch.Examined(r.world).Omit("the budget of " + o.Figure + ", in runs that were shrunk to a few steps")
+			watch.Examined(w).Omit("the budget of " + o.Figure + ", in runs that were shrunk to a few steps")
 			continue
 		}
 		found = append(found, checkers.Violation{Checker: figures.Checker, Kind: o.Figure, Message: o.Message, Excess: o.Excess})

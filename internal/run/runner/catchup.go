@@ -16,6 +16,16 @@ import (
 // askEvery is the time between two calls of [Replicas.Ask] for one replica.
 const askEvery = 100 * time.Millisecond
 
+// A replicaJudge decides whether a replica that is behind after the faults, or that loops, violates liveness.
+type replicaJudge struct {
+	*basis
+	cluster  *cluster
+	progress *progress
+	core     *core
+
+	catchingUp bool // the clients have finished, and the run waits for [Setup.CatchUp]
+}
+
 // A chase is the wait for the replicas of one sequence to catch up.
 type chase struct {
 	*Replicas
@@ -26,23 +36,23 @@ type chase struct {
 }
 
 // catchUp checks [Setup.CatchUp], after the clients have finished.
-func (r *run) catchUp() {
+func (r *recovery) catchUp() {
 	w := r.world
-	if len(r.setup.CatchUp) == 0 || r.over() {
+	if len(r.setup.CatchUp) == 0 || r.phases.over() {
 		return
 	}
-	r.catchingUp = true
+	r.replicaJudge.catchingUp = true
 	if r.setup.Heal == nil { // with one, the other servers are not judged, and are healed only if a replica needs them
-		r.healRest()
+		r.core.healOthers()
 	}
 	began, lives := w.Now(), r.setup.CatchUp[0].lives()
 	var chases []*chase
 	for _, replicas := range r.setup.CatchUp {
-		chases = append(chases, r.chase(replicas))
+		chases = append(chases, r.replicaJudge.chase(replicas))
 	}
 	done := func() bool { return !slices.ContainsFunc(chases, func(c *chase) bool { return !c.done() }) }
 	progress := func() time.Duration {
-		last := r.restHealed
+		last := r.core.othersHealed
 		for _, c := range chases {
 			for _, s := range c.judged {
 				if c.behind(s) {
@@ -52,9 +62,9 @@ func (r *run) catchUp() {
 		}
 		return last
 	}
-	caughtUp := r.await(began, done, progress)
-	if !caughtUp && !r.over() && r.healRest() {
-		r.await(w.Now(), done, progress)
+	caughtUp := r.awaiter.await(began, done, progress)
+	if !caughtUp && !r.phases.over() && r.core.healOthers() {
+		r.awaiter.await(w.Now(), done, progress)
 	}
 
 	// A server that keeps halting may be up at this moment, but then it has restarted.
@@ -66,47 +76,23 @@ func (r *run) catchUp() {
 	}
 	for _, c := range chases {
 		c.finished = true
-		if !r.over() {
-			r.judgeChase(c, max(began, r.restHealed), halting)
+		if !r.phases.over() {
+			r.replicaJudge.judgeChase(c, max(began, r.core.othersHealed), halting)
 		}
 	}
-}
-
-// healRest ends the faults of the servers outside the core too, and reports whether this call has done so. A replica in the
-// core may depend on them: a leader that can send but not receive stays the leader, and feeds nobody.
-func (r *run) healRest() bool {
-	w := r.world
-	if len(r.core) == len(r.servers) || r.setup.RestDown || r.restHealed > 0 {
-		return false
-	}
-	healed := r.servers
-	if r.setup.Heal == nil {
-		r.core = healed
-	} else {
-		// Setup.Heal is called only once, so the core stays as it is. A server that it has crashed stays down.
-		if !r.injector.HasLastingFaults() {
-			return false
-		}
-		crashed := func(id sim.NodeID) bool { return slices.Contains(r.core, id) && !w.Up(id) && w.HaltReason(id) == nil }
-		healed = slices.DeleteFunc(slices.Clone(healed), crashed)
-	}
-	r.restHealed = w.Now()
-	r.injector.Heal(healed)
-	r.watchReplicas(max(w.Now(), r.delaysEnd()))
-	return true
 }
 
 // exemption returns why a replica need not catch up, whatever the others do, or "". The words continue the sentence of
 // [Replicas.excuse].
-func (r *run) exemption(s *replica) string {
+func (j *replicaJudge) exemption(s *replica) string {
 	switch {
-	case slices.Contains(r.setup.MayExit, s.id):
+	case slices.Contains(j.setup.MayExit, s.id):
 		return "if it is in Setup.MayExit"
-	case slices.Contains(r.injector.DamagedDisks(), s.id) && life.Of(r.world, s.id).HasDamagedDisk(): // a fault may miss
+	case slices.Contains(j.injector.DamagedDisks(), s.id) && life.Of(j.world, s.id).HasDamagedDisk(): // a fault may miss
 		return "after its disk was damaged"
-	case slices.Contains(r.core, s.id):
+	case slices.Contains(j.core.healed, s.id):
 		return ""
-	case r.setup.RestDown:
+	case j.setup.RestDown:
 		return "if Setup.RestDown keeps it down"
 	default:
 		return "if it is outside the core that Setup.Heal gets. Setup.Core sets the least size of the core"
@@ -115,21 +101,21 @@ func (r *run) exemption(s *replica) string {
 
 // obstacle returns what may keep even correct replicas from getting further, or "". The words continue the sentence of
 // [Replicas.excuse].
-func (r *run) obstacle(halting []sim.NodeID) string {
-	working, others := r.dependencies()
+func (j *replicaJudge) obstacle(halting []sim.NodeID) string {
+	working, others := j.cluster.dependencies()
 	for _, id := range others {
-		inCore := slices.Contains(r.core, id)
-		if !inCore && !r.setup.RestDown && r.world.Network().SinglesOut(int(id)) {
+		inCore := slices.Contains(j.core.healed, id)
+		if !inCore && !j.setup.RestDown && j.world.Network().SinglesOut(int(id)) {
 			return "while Setup.Heal leaves a fault on the links of a server outside the core"
 		}
 		// RestDown leaves no server to spare, and may have left one in the core that was to exit.
-		mayHalt := life.Of(r.world, id).HasDamagedDisk() || r.setup.RestDown && slices.Contains(r.setup.MayExit, id)
-		lost := !inCore && r.setup.RestDown || mayHalt && slices.Contains(halting, id)
+		mayHalt := life.Of(j.world, id).HasDamagedDisk() || j.setup.RestDown && slices.Contains(j.setup.MayExit, id)
+		lost := !inCore && j.setup.RestDown || mayHalt && slices.Contains(halting, id)
 		if !lost {
 			working = append(working, id)
 		}
 	}
-	if !r.haveQuorums(r.currentGroups(), working) {
+	if !j.cluster.haveQuorums(j.cluster.currentGroups(), working) {
 		return "while so many servers halt that fewer work than Setup.Core asks for"
 	}
 	return ""
@@ -162,10 +148,10 @@ func (r *Replicas) members() (all []*replica) {
 	return all
 }
 
-func (r *run) chase(replicas *Replicas) *chase {
+func (j *replicaJudge) chase(replicas *Replicas) *chase {
 	c := &chase{Replicas: replicas}
 	for _, s := range c.members() {
-		if r.exemption(s) != "" {
+		if j.exemption(s) != "" {
 			continue
 		}
 		c.judged = append(c.judged, s)
@@ -174,7 +160,7 @@ func (r *run) chase(replicas *Replicas) *chase {
 			c.awaited++
 			s.reported = false // what a client has heard earlier may be of another life
 			// With spaces, /etc/hosts would give it the name of the replica too.
-			(*sim.World)(r.world).Go("observer-of-"+s.name, func(p *sim.Process) { c.observe(p, s) })
+			(*sim.World)(j.world).Go("observer-of-"+s.name, func(p *sim.Process) { c.observe(p, s) })
 		}
 	}
 	return c
@@ -212,11 +198,11 @@ func (c *chase) done() bool { return c.awaited == 0 && !slices.ContainsFunc(c.ju
 
 // judgeChase reports the replicas that are behind, or counts them as excused. Each replica has a situation, which shows if
 // it is excused in all runs, or if nothing is ever reported.
-func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
-	w := r.world
+func (j *replicaJudge) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
+	w := j.world
 	var late []*replica
 	for _, s := range c.members() {
-		why := r.exemption(s)
+		why := j.exemption(s)
 		unasked := why != "" && c.Ask != nil // so nobody knows where it is
 		behind := unasked || c.behind(s)
 		w.Sometimes(s.name+" catches up with "+c.sequence, why == "" && !behind && c.goal.position > 0)
@@ -226,7 +212,7 @@ func (r *run) judgeChase(c *chase, began time.Duration, halting []sim.NodeID) {
 		if why == "" && slices.Contains(halting, s.id) && life.Of(w, s.id).HasDamagedDisk() { // it may be right to refuse that
 			why = "if it halts after its disk was damaged"
 		}
-		why = cmp.Or(why, r.obstacle(halting))
+		why = cmp.Or(why, j.obstacle(halting))
 		if why == "" {
 			late = append(late, s)
 		} else {

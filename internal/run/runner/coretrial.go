@@ -17,66 +17,73 @@ import (
 
 // A coreTrial is what a run with actions notes during its recovery.
 type coreTrial struct {
+	*basis
+	rest     *rest
+	operator *operator
+	core     *core
+
 	tried          bool // the faults have ended during an action, or after one
 	failsForAction bool // the run has ended while an action waited, perhaps for a server outside the core
 }
 
-// tryCore is called when the faults end in a run that has had an action.
-func (r *run) tryCore() {
-	w, began := r.world, r.world.Now()
-	r.operator.tried = true
-	if r.healsAll || !r.operator.busy() {
+// begin is called when the faults end in a run that has had an action.
+func (t *coreTrial) begin() {
+	w, began := t.world, t.world.Now()
+	t.tried = true
+	if t.healsAll || !t.operator.busy() {
 		return
 	}
 	w.Observe(engine.Violating, engine.ObserverFunc(func(e engine.Event) {
 		if len(w.Violations()) == 0 {
-			r.operator.failsForAction = r.isOfWaitingAction(e.Value.(*engine.Violation), w.Now()-began)
+			t.failsForAction = t.isOfWaitingAction(e.Value.(*engine.Violation), w.Now()-began)
 		}
 	}))
-	w.At(began, r.healForActions)
+	w.At(began, t.healForActions)
 }
+
+// noteGivenUp is called when the run is ended early, because it seems to loop.
+func (t *coreTrial) noteGivenUp() { t.failsForAction = t.waitsOnlyForActions() }
 
 // isOfWaitingAction reports whether a violation that comes some time after the end of the faults says only that an action has
 // waited in vain for a server outside the core.
-func (r *run) isOfWaitingAction(v *engine.Violation, waited time.Duration) bool {
+func (t *coreTrial) isOfWaitingAction(v *engine.Violation, waited time.Duration) bool {
 	const leastPatience = time.Second // of an action that asserts that it gets an answer
 	if v.Checker == "liveness" {
-		return r.waitsOnlyForActions()
+		return t.waitsOnlyForActions()
 	}
-	handling := r.world.Handling()
-	return handling != nil && r.operator.hasClient(handling.ID()) && waited >= leastPatience && len(r.core) < len(r.servers)
+	handling := t.world.Handling()
+	return handling != nil && t.operator.hasClient(handling.ID()) && waited >= leastPatience && len(t.core.healed) < len(t.servers)
 }
 
 // waitsOnlyForActions reports whether all other clients have finished, while some servers still have faults.
-func (r *run) waitsOnlyForActions() bool {
+func (t *coreTrial) waitsOnlyForActions() bool {
 	isAwaited := func(id sim.NodeID) bool {
-		return r.world.Awaits(id) && id != r.rest.waiter && !r.operator.hasClient(id)
+		return t.world.Awaits(id) && id != t.rest.waiter && !t.operator.hasClient(id)
 	}
-	return r.operator.busy() && len(r.core) < len(r.servers) && !slices.ContainsFunc(r.world.Clients(), isAwaited)
+	return t.operator.busy() && len(t.core.healed) < len(t.servers) && !slices.ContainsFunc(t.world.Clients(), isAwaited)
 }
 
 // healForActions ends the faults of all servers as soon as the run waits only for actions.
-func (r *run) healForActions() {
+func (t *coreTrial) healForActions() {
 	const interval = 100 * time.Millisecond
-	w := r.world
-	healsOnce := r.setup.Heal != nil && r.setup.Groups == nil
+	w := t.world
+	healsOnce := t.setup.Heal != nil && t.setup.Groups == nil
 	switch {
-	case healsOnce || !r.operator.busy() || len(r.core) == len(r.servers):
-	case r.waitsOnlyForActions():
-		r.core, r.coreGrew = r.servers, w.Now()
-		r.heal(r.core)
+	case healsOnce || !t.operator.busy() || len(t.core.healed) == len(t.servers):
+	case t.waitsOnlyForActions():
+		t.core.grow(t.servers)
 	default:
-		w.At(w.Now()+interval, r.healForActions)
+		w.At(w.Now()+interval, t.healForActions)
 	}
 }
 
-// adviceOnActions returns a line for the report of a run that hangs after an action, or "". Seedbed can't tell whether the
+// advice returns a line for the report of a run that hangs after an action, or "". Seedbed can't tell whether the
 // action has changed the members.
-func (r *run) adviceOnActions() string {
-	if !r.operator.tried {
+func (t *coreTrial) advice() string {
+	if !t.tried {
 		return ""
 	}
-	if r.setup.Groups != nil {
+	if t.setup.Groups != nil {
 		return audience.ForAuthor("\nThis run has had an action. If that changes the members, Setup.Groups must return the new ones.")
 	}
 	return audience.ForAuthor("\nThis run has had an action. If that changes the members, " +
@@ -85,7 +92,7 @@ func (r *run) adviceOnActions() string {
 
 // mayFailByAction reports whether a run may have failed only because an action needs a server outside its core.
 func (s *series) mayFailByAction(r *Result) bool {
-	return r.run != nil && r.run.operator.failsForAction && !s.latest.healsAll
+	return r.run != nil && r.run.coreTrial.failsForAction && !s.latest.healsAll
 }
 
 func (s *series) healAll(*Result) (*Result, error) {

@@ -12,19 +12,19 @@ var aboutCode = []string{"panic", "recovered panic", "event limit", "aliasing"}
 
 // excuse returns why a violation may not be a bug: disks have ignored syncs, or the plan has damaged the
 // disks of more servers than the system can lose. Otherwise there is no reason. Profiles draw no such plans.
-func (r *run) excuse(found checkers.Violation) reason.Reason {
-	damaged, servers := r.injector.DamagedDisks(), len(r.servers)
-	spare := servers - r.setup.core(servers)
+func (j *judge) excuse(found checkers.Violation) reason.Reason {
+	damaged, servers := j.injector.DamagedDisks(), len(j.servers)
+	spare := servers - j.setup.core(servers)
 	switch {
 	case slices.Contains(aboutCode, found.Checker):
 		return reason.Reason{}
-	case r.injector.IgnoredSyncs():
+	case j.injector.IgnoredSyncs():
 		return reason.Newf(reason.Unsurvivable,
 			"%s was violated, but disks have ignored syncs, and no system is durable then", found.Checker)
-	case len(damaged) == 0 || len(damaged) <= spare && r.initialGroups == nil:
+	case len(damaged) == 0 || len(damaged) <= spare && j.cluster.initialGroups == nil:
 		return reason.Reason{}
-	case r.initialGroups != nil:
-		if r.haveQuorums(r.initialGroups, except(r.servers, damaged...)) {
+	case j.cluster.initialGroups != nil:
+		if j.cluster.haveQuorums(j.cluster.initialGroups, except(j.servers, damaged...)) {
 			return reason.Reason{}
 		}
 		return reason.Newf(reason.Unsurvivable,

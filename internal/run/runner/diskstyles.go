@@ -111,7 +111,7 @@ func (p *planner) failingReads() faults.Plan {
 
 // withLongValues pads what clients write in the plans that cut the writes of nodes short, and in half of those that tear them.
 // Short records may never cross the end of a block or a sector.
-func (r *run) withLongValues(plan faults.Plan) faults.Plan {
+func (pl *planning) withLongValues(plan faults.Plan) faults.Plan {
 	has := func(reaction string) bool {
 		return slices.ContainsFunc(plan, func(e faults.Entry) bool {
 			react, ok := e.Fault.(faults.React)
@@ -121,7 +121,7 @@ func (r *run) withLongValues(plan faults.Plan) faults.Plan {
 	if !has("tear") && !has("shortwrite") {
 		return plan
 	}
-	p := planner{Stream: choice.NewStream(r.source, "plan", "long values"), setup: &r.setup, allowed: r.allowance()}
+	p := planner{Stream: choice.NewStream(pl.source, "plan", "long values"), setup: &pl.setup, allowed: pl.allowance()}
 	if p.N(2) == 0 && !has("shortwrite") {
 		return plan
 	}

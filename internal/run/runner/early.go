@@ -3,7 +3,6 @@ package runner
 import (
 	"time"
 
-	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/history"
 )
 
@@ -30,18 +29,12 @@ func (c *checkResults) Doomed() bool { return c.doomed }
 // runFaults runs the world to the end of the fault phase, and reports whether it has had no violation.
 func (r *run) runFaults() bool {
 	if len(r.early) > 0 {
-		r.lookUntil(r.origin + (r.setup.Span-r.origin)/lookedPart)
+		r.lookUntil(r.phases.origin + (r.phases.faultsEnd-r.phases.origin)/lookedPart)
 	}
-	if !r.overtime.planned() {
-		return r.world.RunUntil(r.setup.Span)
-	}
-	if faults.Waits(r.overtime.entry) > 0 {
-		return r.world.RunUntil(r.setup.Span) && r.awaitStrikes()
-	}
-	r.measureIdleCost()
-	return r.world.RunUntil(r.setup.Span) && r.runOvertime()
+	return r.overtime.finishFaultPhase()
 }
 
+// lookUntil runs the world until a time, and checks the history whenever it has grown enough.
 func (r *run) lookUntil(end time.Duration) {
 	w := r.world
 	for length := firstLook; !r.doomed; length *= lookFactor {

@@ -22,7 +22,7 @@ func (r *run) evidence() evidence.Evidence {
 		w.ExpectKind(kind)
 	}
 	all := guests.Evidence(w)
-	if r.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
+	if r.judge.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
 		watch.Examined(w).Count("", evidence.OwnChecks, 1)
 		all = guests.Evidence(w)
 	}
@@ -39,23 +39,22 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	if s.Check == nil { // otherwise a check that is never called has been replaced, as in a world that builds on another
-		r.countJudgement(&all)
+		r.countJudgement(w.History(), &all)
 	}
-	r.countActions(&all)
-	if r.namesUndrawnFaults() {
+	r.operator.countActions(&all)
+	if r.planning.namesUndrawnFaults() {
 		isOfDisks := func(item evidence.Item) bool { return item.What == evidence.DamagedWrites }
-		all.Undrawn = r.undrawnFaults(ability.Any(r.world, ability.CallSystem) || slices.ContainsFunc(all.Items, isOfDisks))
+		all.Undrawn = r.planning.undrawnFaults(ability.Any(r.world, ability.CallSystem) || slices.ContainsFunc(all.Items, isOfDisks))
 	}
 	for _, storm := range watch.Storms(w, r.config.Seed) {
 		all.AddSlowdown(storm)
 	}
-	all.Finished = len(w.Clients()) > 0 && r.clientsFinished()
+	all.Finished = len(w.Clients()) > 0 && r.progress.clientsFinished()
 	all.ShortSpan = r.shortSpan()
-	all.LateWork = r.lateWorkEvidence()
-	injector := r.injector
+	all.LateWork = r.lateWork.evidence()
 	r.countUses(&all)
 	if ability.Any(r.world, ability.CallSystem) {
-		for _, kind := range injector.Occurred() {
+		for _, kind := range r.injector.Occurred() {
 			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})
 		}
 	}
@@ -73,8 +72,8 @@ func isOfCheck(item evidence.Item) bool { return item.Check != "" }
 
 // countJudgement is for a run without a [Setup.Check]. It adds whether anything else has judged the answers of its clients, and
 // whether the checks that the test has made for those were called.
-func (r *run) countJudgement(all *evidence.Evidence) {
-	if !hasAnswersToJudge(r.world.History()) {
+func (c *checkResults) countJudgement(h *history.History, all *evidence.Evidence) {
+	if !hasAnswersToJudge(h) {
 		return
 	}
 	// A budget says nothing about answers.
@@ -87,7 +86,7 @@ func (r *run) countJudgement(all *evidence.Evidence) {
 	if slices.ContainsFunc(all.Items, replaces) {
 		return
 	}
-	for _, made := range r.made {
+	for _, made := range c.made {
 		all.CountUse(evidence.MadeCheck, made.name, made.called)
 	}
 }
@@ -119,7 +118,7 @@ func (r *run) shortSpan() evidence.ShortSpan {
 	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.Faults == "calm" || ability.Any(r.world, ability.RunThreads) {
 		return evidence.ShortSpan{}
 	}
-	span := r.setup.Span - r.origin
+	span := r.phases.faultsEnd - r.phases.origin
 	timeouts := watch.TimeoutsOf(r.world, span)
 	if timeouts.Least <= span/fewestTimeouts {
 		return evidence.ShortSpan{}
@@ -131,7 +130,7 @@ func (r *run) shortSpan() evidence.ShortSpan {
 // succeededUnderFaults reports whether an operation has succeeded in the fault phase.
 func (r *run) succeededUnderFaults() bool {
 	return slices.ContainsFunc(r.world.History().Operations(), func(op history.Operation) bool {
-		return op.Outcome == history.OK && op.Return <= r.setup.Span
+		return op.Outcome == history.OK && op.Return <= r.phases.faultsEnd
 	})
 }
 

@@ -15,6 +15,16 @@ import (
 // looking for all other symptoms. A control then lets things get about as old without any fault. If none is absent there, a
 // fault was the cause, and the run is made again without the excuse. So it is if one is absent without the added time too.
 
+// An expiry decides whether things may have expired because of time that Seedbed has added to the run.
+type expiry struct {
+	*basis
+	phases   *phases
+	overtime *overtime
+	rest     *rest
+
+	excused excuses
+}
+
 // excuses describes the first absence that a run has passed over. The later ones are of older things.
 type excuses struct {
 	used bool
@@ -25,59 +35,59 @@ type excuses struct {
 // ExcusesAbsence reports whether the client may pass over a thing that has been absent since a time. If so, the run counts that.
 func (c *Client) ExcusesAbsence(since time.Duration) bool {
 	r := c.workload.run
-	a := r.ageAt(since)
+	a := r.expiry.ageAt(since)
 	// A thing that is late for a good reason may expire before it appears.
-	waited := min(r.world.Now()-since, r.patience())
+	waited := min(r.world.Now()-since, r.patience.length())
 	a.waited = max(waited-r.setup.Bound, 0)
-	if !r.mayHaveExpired(a) {
+	if !r.expiry.mayHaveExpired(a) {
 		return false
 	}
-	r.excuseAbsence(a)
+	r.expiry.excuseAbsence(a)
 	return true
 }
 
 // mayHaveExpired reports whether the run may pass over a thing that is absent at an age.
-func (r *run) mayHaveExpired(a age) bool {
+func (e *expiry) mayHaveExpired(a age) bool {
 	switch {
-	case r.strict:
+	case e.strict:
 		return false
-	case r.isControl: // the time that it was given must have passed
-		return a.afterRest || r.overtime.lasted > 0 && a.stated > 0
-	case r.followsDefaultRest(a):
+	case e.isControl: // the time that it was given must have passed
+		return a.afterRest || e.overtime.lasted > 0 && a.stated > 0
+	case e.followsDefaultRest(a):
 		return true
 	}
-	return r.choosesFaults() && a.hasGrown() && !r.scenario.general // nothing expires in a bundled scenario
+	return e.choosesFaults() && a.hasGrown() && !e.scenario.general // nothing expires in a bundled scenario
 }
 
-func (r *run) followsDefaultRest(a age) bool { return a.afterRest && r.setup.Rest == 0 }
+func (e *expiry) followsDefaultRest(a age) bool { return a.afterRest && e.setup.Rest == 0 }
 
 // excuseAbsence counts the first absence that the run passes over.
-func (r *run) excuseAbsence(a age) {
-	if r.excused.used {
+func (e *expiry) excuseAbsence(a age) {
+	if e.excused.used {
 		return
 	}
-	r.excused = excuses{used: true, age: a, byRest: r.followsDefaultRest(a)}
+	e.excused = excuses{used: true, age: a, byRest: e.followsDefaultRest(a)}
 	advice := "Faults delay the checks and set clocks wrong, so let things last longer in the test"
 	switch {
-	case r.excused.byRest:
+	case e.excused.byRest:
 		advice = "If they must last, set Setup.Rest to how long"
-	case r.overtime.lasted > 0 && a.stated == 0:
+	case e.overtime.lasted > 0 && a.stated == 0:
 		advice = `If they must outlast an outage, add "outage" to Setup.With`
 	}
-	examined := watch.Examined(r.world)
+	examined := watch.Examined(e.world)
 	examined.Count("", evidence.ExcusedExpiry, 1)
 	examined.Omit("whether things last for minutes, since some disappear even without a fault. " + advice)
 }
 
 func (s *series) needsControl(r *Result) bool {
-	return r.run != nil && r.run.excused.used && !s.upheld && !r.hurried
+	return r.run != nil && r.run.expiry.excused.used && !s.upheld && !r.hurried
 }
 
 // controlExcuses returns the result that it has got if controls show that things expire.
 func (s *series) controlExcuses(r *Result) (*Result, error) {
 	// A failure is shrunk and saved with its plan, and a given plan asks for all that its faults do. So a failure can rest
 	// only on the excuse for the default rest.
-	survivesSaving := r.run.excused.byRest && r.overtime.lasted == 0
+	survivesSaving := r.run.expiry.excused.byRest && r.run.overtime.lasted == 0
 	if r.Verdict != checkers.Violated || survivesSaving {
 		var err error
 		s.upheld, err = s.showsExpiry(r)
@@ -102,10 +112,10 @@ func (s *series) showsExpiry(r *Result) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	excused := r.run.excused
+	excused := r.run.expiry.excused
 	unasked := min(excused.span+excused.added, sim.MaxTime/4/controlFactor)
 	older, err := s.aside(s.controlOf(r, excused.stated+controlFactor*unasked+excused.waited), untilWaited)
-	if err != nil || !older.run.excused.used {
+	if err != nil || !older.run.expiry.excused.used {
 		return false, err
 	}
 	if excused.byRest && excused.stated == 0 { // the checks before the rest have passed
@@ -125,13 +135,13 @@ func (s *series) showsExpiry(r *Result) (bool, error) {
 // earliestAbsence returns the same run with a shorter rest if a thing is absent even then, and otherwise the run that it has
 // got. A fault may have lost a thing long before it would have expired.
 func (s *series) earliestAbsence(r *Result) (*Result, error) {
-	if !r.run.excused.byRest || r.rest.earlier >= r.rest.lasted {
+	if !r.run.expiry.excused.byRest || r.rest.earlier >= r.rest.lasted {
 		return r, nil
 	}
 	sooner := s.latest.unread()
 	sooner.restLimit = r.rest.earlier
 	result, err := s.aside(sooner, untilSettled)
-	if err != nil || result.run.excused.used {
+	if err != nil || result.run.expiry.excused.used {
 		return result, err
 	}
 	return r, nil
@@ -145,7 +155,7 @@ func (s *series) controlOf(r *Result, length time.Duration) attempt {
 	control.restLimit = noRest
 	control.restEvents = max(control.restEvents, restEvents) // things must get older than in a patient run that was cut short
 
-	excused := r.run.excused
+	excused := r.run.expiry.excused
 	length = min(length, sim.MaxTime/2)
 	switch {
 	case length == 0:
@@ -154,8 +164,8 @@ func (s *series) controlOf(r *Result, length time.Duration) attempt {
 	default: // the control has the time of an outage, and does not inject it
 		control.config.Plan = faults.Plan{{For: excused.span + length, Fault: faults.Outage{Node: 1, Then: "isolate"}}}
 	}
-	if excused.afterRest && r.run.longestValue > 0 { // a cache evicts things by their size
-		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.longestValue}}}
+	if excused.afterRest && r.run.planning.longestValue > 0 { // a cache evicts things by their size
+		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.planning.longestValue}}}
 	}
 	return control
 }

@@ -12,9 +12,9 @@ import (
 // This file recognizes the symptom of excuse.go in what the checks of a history have found.
 
 // excusesAll reports whether the run passes over all violations that [Setup.Check] has returned.
-func (r *run) excusesAll(found []checkers.Violation) bool {
-	operations := r.world.History().Operations()
-	first := r.world.Now()
+func (e *expiry) excusesAll(found []checkers.Violation) bool {
+	operations := e.world.History().Operations()
+	first := e.world.Now()
 	for _, v := range found {
 		// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
 		if v.Counterexample == nil || !showsAbsence(&v, operations) {
@@ -22,11 +22,11 @@ func (r *run) excusesAll(found []checkers.Violation) bool {
 		}
 		first = min(first, v.Counterexample.Unexplained.Return)
 	}
-	youngest := r.ageAt(first)
-	if !r.mayHaveExpired(youngest) {
+	youngest := e.ageAt(first)
+	if !e.mayHaveExpired(youngest) {
 		return false
 	}
-	r.excuseAbsence(youngest)
+	e.excuseAbsence(youngest)
 	return true
 }
 

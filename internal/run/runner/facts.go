@@ -47,14 +47,14 @@ func (r *Result) Timed(e faults.Entry) faults.Entry {
 // Shape describes the world of the run.
 func (r *Result) Shape() faults.Shape {
 	run, _ := runOf(r.World)
-	return run.shape()
+	return run.planning.shape()
 }
 
 // Allowance says which faults the world of the run allows.
 func (r *Result) Allowance() faults.Allowance {
 	switch driver := surroundings.Of(r.World).Driver.(type) {
 	case *run:
-		return driver.allowance()
+		return driver.planning.allowance()
 	case *drivenRun:
 		return faults.Profile{}.Allowance(driver.shape)
 	default:

@@ -13,10 +13,10 @@ import (
 
 // awaitPrograms reports a node that halts, or a program that exits with an error, at every start, even if no client needs
 // it. It may wait for any other server, so all of them are healed first.
-func (r *run) awaitPrograms() {
+func (r *recovery) awaitPrograms() {
 	heal := func() { r.injector.Heal(r.servers) }
 	// What Build has imposed on the servers outside the core remains.
-	if r.setup.Heal != nil && len(r.core) < len(r.servers) {
+	if r.setup.Heal != nil && len(r.core.healed) < len(r.servers) {
 		heal = nil
 	}
 	r.awaitNodes(heal)
@@ -25,7 +25,7 @@ func (r *run) awaitPrograms() {
 }
 
 // awaitNodes runs the world until the nodes that have halted stay up, and reports one that keeps halting instead.
-func (r *run) awaitNodes(heal func()) {
+func (r *recovery) awaitNodes(heal func()) {
 	w := r.world
 	// A node is right to refuse damaged data. A mere error of its disk has ended with the faults, and excuses nothing.
 	doubtful := func(id sim.NodeID) bool {
@@ -35,15 +35,15 @@ func (r *run) awaitNodes(heal func()) {
 		return
 	}
 	heal()
-	healed, bound := w.Now(), min(r.patience(), sim.MaxTime/4)
+	healed, bound := w.Now(), min(r.patience.length(), sim.MaxTime/4)
 
 	const interval = 100 * time.Millisecond
 	end := min(healed+2*bound+engine.DefaultRestartAfter, sim.MaxTime)
-	for w.Now() < end && !r.over() && slices.ContainsFunc(r.servers, doubtful) {
+	for w.Now() < end && !r.phases.over() && slices.ContainsFunc(r.servers, doubtful) {
 		w.RunFor(interval)
 		for _, id := range r.servers {
 			reason := w.HaltReason(id)
-			if reason == nil || r.over() || !doubtful(id) || lastEnding(w, id).At <= healed+bound {
+			if reason == nil || r.phases.over() || !doubtful(id) || lastEnding(w, id).At <= healed+bound {
 				continue
 			}
 			w.Violate("liveness", "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v%s",
@@ -56,4 +56,18 @@ func (r *run) awaitNodes(heal func()) {
 func lastEnding(w *engine.World, id sim.NodeID) life.Ending {
 	endings := life.Of(w, id).Endings()
 	return endings[len(endings)-1]
+}
+
+// awaitBackoff runs the world while programs keep exiting, as they may until a server that they need has ended its backoff.
+func (r *recovery) awaitBackoff() {
+	w := r.world
+	exitedLately := func(id sim.NodeID) bool {
+		return !slices.Contains(r.setup.MayExit, id) && slices.ContainsFunc(life.Of(w, id).Endings(), func(e life.Ending) bool {
+			return e.Err != nil && e.At > w.Now()-r.setup.Bound
+		})
+	}
+	end := func() time.Duration { return r.phases.faultsEnd + r.patience.backoff() + r.patience.detection() }
+	for w.Now() < end() && !r.phases.over() && slices.ContainsFunc(r.servers, exitedLately) {
+		w.RunFor(r.setup.Bound)
+	}
 }

@@ -15,6 +15,17 @@ import (
 // background.go. If one holds and has found some, it is made again with one more fault, which waits for that work beyond the
 // span. A service without late work keeps its runs, and pays only for being watched.
 
+// A lateWork looks for such work in one run, and adds the fault for it to the repetition.
+type lateWork struct {
+	*basis
+	phases   *phases
+	cluster  *cluster
+	planning *planning
+	overtime *overtime
+
+	background *backgroundWatch // nil unless the run looks for late work
+}
+
 // A lateFault is what a run that has found late work passes on to its repetition.
 type lateFault struct {
 	entry faults.Entry
@@ -24,19 +35,19 @@ type lateFault struct {
 	ifMissed evidence.LateWork
 }
 
-// watchBackground lets one of four runs of the default search look for late work.
-func (r *run) watchBackground(plan faults.Plan) {
-	isSearch := r.drawsPlan && r.setup.ownPlan == nil && r.setup.Faults == "mix" && r.config.Source == nil
-	isOrdinary := r.lateFault == nil && r.around.Sabotage == "" && r.around.Script == nil && r.config.Sweep == 0
+// watch lets one of four runs of the default search look for late work.
+func (l *lateWork) watch(plan faults.Plan) {
+	isSearch := l.drawsPlan && l.setup.ownPlan == nil && l.setup.Faults == "mix" && l.config.Source == nil
+	isOrdinary := l.lateFault == nil && l.around.Sabotage == "" && l.around.Script == nil && l.config.Sweep == 0
 	// It may show only in the run that clients of the test's own send requests.
-	mayBeService := r.isService() || ability.Any(r.world, ability.Connect) && r.setup.Workload.Store == nil
+	mayBeService := l.cluster.isService() || ability.Any(l.world, ability.Connect) && l.setup.Workload.Store == nil
 	if !isSearch || !isOrdinary || !mayBeService {
 		return
 	}
-	if slices.ContainsFunc(plan, outlastsItsEntry) || choice.NewStream(r.source, "plan", "late work").N(4) != 1 {
+	if slices.ContainsFunc(plan, outlastsItsEntry) || choice.NewStream(l.source, "plan", "late work").N(4) != 1 {
 		return
 	}
-	r.background = newBackgroundWatch(r, r.latePlanner().serversWithDisks())
+	l.background = newBackgroundWatch(l.phases, l.newPlanner().serversWithDisks(), l.cluster.databases())
 }
 
 // outlastsItsEntry reports whether the fault of an entry can't be made to end with the span.
@@ -48,29 +59,29 @@ func outlastsItsEntry(e faults.Entry) bool {
 	return false
 }
 
-// latePlanner returns the planner of a late fault. Its choices begin anew with each call.
-func (r *run) latePlanner() *planner {
-	shape := r.shape()
-	shape.Span -= r.origin
-	profile, _ := faults.FindProfile(r.setup.Faults)
-	return r.newPlanner(choice.NewStream(r.source, "plan", "late fault"), profile, shape)
+// newPlanner returns the planner of a late fault. Its choices begin anew with each call.
+func (l *lateWork) newPlanner() *planner {
+	shape := l.planning.shape()
+	shape.Span -= l.phases.origin
+	profile, _ := faults.FindProfile(l.setup.Faults)
+	return l.planning.newPlanner(choice.NewStream(l.source, "plan", "late fault"), profile, shape)
 }
 
-// decideLateFault draws the fault for the repetition of a run that has watched its servers. If there is none, it returns
+// decide draws the fault for the repetition of a run that has watched its servers. If there is none, it returns
 // what the run has shown instead.
-func (r *run) decideLateFault() (*lateFault, evidence.LateWork) {
-	if !r.isService() {
+func (l *lateWork) decide() (*lateFault, evidence.LateWork) {
+	if !l.cluster.isService() {
 		return nil, evidence.LateWork{}
 	}
-	p := r.latePlanner()
-	sites := r.background.lateSites()
+	p := l.newPlanner()
+	sites := l.background.lateSites()
 	withoutFault := evidence.LateWork{Runs: 1}
 	if len(sites) > 0 {
-		withoutFault = r.missedWork(sites[0])
+		withoutFault = l.missedWork(sites[0])
 	}
 	// Faults reach the code of a retry within the span too. So it gets fewer runs, and never counts as missed.
 	if p.N(2) == 1 {
-		sites = append(sites, r.background.retrySites()...)
+		sites = append(sites, l.background.retrySites()...)
 	}
 	sites = slices.DeleteFunc(sites, func(s *siteVisits) bool { return len(p.faultsAt(s.site, 1, 0)) == 0 })
 	if len(sites) == 0 || !p.allowsOvertime() {
@@ -81,33 +92,33 @@ func (r *run) decideLateFault() (*lateFault, evidence.LateWork) {
 	// Most faults strike early in a batch, since the repetition may have fewer jobs.
 	visit := p.N(min(uint64(len(target.later)), 1<<p.N(5)))
 	// Skipped time has only delayed the visit. But jitter and restarts may differ in the repetition.
-	waits := (target.later[visit] - r.setup.Span) * 3 / 2
+	waits := (target.later[visit] - l.phases.faultsEnd) * 3 / 2
 	waits = waits.Truncate(time.Second) + 2*time.Second
-	waits = min(waits, r.longestWait())
+	waits = min(waits, l.longestWait())
 	fault := drawOne(p, p.faultsAt(target.site, int(visit)+1, faults.Duration(waits))...)
 
 	late := &lateFault{entry: faults.Entry{At: p.shape.Span - time.Millisecond, Fault: fault}}
-	if visit == 0 && !r.background.isInFaultPhase(target) {
-		late.ifMissed = r.missedWork(target)
+	if visit == 0 && !l.background.isInFaultPhase(target) {
+		late.ifMissed = l.missedWork(target)
 	}
 	return late, evidence.LateWork{}
 }
 
 // longestWait returns for how long a fault may wait. Other runs may take as long, so nothing has to last longer than before.
-func (r *run) longestWait() time.Duration {
+func (l *lateWork) longestWait() time.Duration {
 	const mostInPlans = 24 * time.Hour
-	return min(max(longestOutage, r.setup.Bound), mostInPlans)
+	return min(max(longestOutage, l.setup.Bound), mostInPlans)
 }
 
 // missedWork returns the evidence of a run in which no fault has reached a site.
-func (r *run) missedWork(s *siteVisits) evidence.LateWork {
-	where := r.world.Name(s.server)
+func (l *lateWork) missedWork(s *siteVisits) evidence.LateWork {
+	where := l.world.Name(s.server)
 	if s.receiver != 0 {
-		where += " with " + r.world.Name(s.receiver)
+		where += " with " + l.world.Name(s.receiver)
 	} else if s.location != "" {
 		where += " in " + s.location
 	}
-	return evidence.LateWork{Runs: 1, Missed: 1, By: (s.later[0] - r.origin).Round(time.Second), Where: where}
+	return evidence.LateWork{Runs: 1, Missed: 1, By: (s.later[0] - l.phases.origin).Round(time.Second), Where: where}
 }
 
 // faultsAt returns the faults that the test allows at a numbered visit of a site.
@@ -148,10 +159,10 @@ func (p *planner) faultsAt(s site, times int, waits faults.Duration) (all []faul
 	return all
 }
 
-// withLateFault adds the fault of a repetition to the plan that it has drawn. The other faults still end with the span. They
+// withFault adds the fault of a repetition to the plan that it has drawn. The other faults still end with the span. They
 // stay, since the late work may be a retry that one of them has caused.
-func (r *run) withLateFault(plan faults.Plan) faults.Plan {
-	if r.lateFault == nil || !r.drawsPlan {
+func (l *lateWork) withFault(plan faults.Plan) faults.Plan {
+	if l.lateFault == nil || !l.drawsPlan {
 		return plan
 	}
 	plan = slices.Clone(plan)
@@ -160,40 +171,40 @@ func (r *run) withLateFault(plan faults.Plan) faults.Plan {
 		case faults.PowerLoss, faults.LongValues, faults.Steady: // they do nothing by themselves
 			continue
 		}
-		left := r.setup.Span - e.At
+		left := l.setup.Span - e.At
 		if e.For == 0 || e.For > left {
 			plan[i].For = left
 		}
 	}
-	plan = append(plan, r.lateFault.entry)
+	plan = append(plan, l.lateFault.entry)
 	plan.Sort()
-	return r.allowance().Limit(plan)
+	return l.planning.allowance().Limit(plan)
 }
 
-// lateWorkEvidence returns what the run has shown about the reach of the search.
-func (r *run) lateWorkEvidence() evidence.LateWork {
+// evidence returns what the run has shown about the reach of the search.
+func (l *lateWork) evidence() evidence.LateWork {
 	switch {
-	case r.background != nil:
-		_, shown := r.decideLateFault()
+	case l.background != nil:
+		_, shown := l.decide()
 		return shown
-	case r.lateFault == nil:
+	case l.lateFault == nil:
 		return evidence.LateWork{}
-	case r.overtime.planned() && !r.hasWaitingFault():
-		return evidence.LateWork{Runs: r.lateFault.ifMissed.Runs}
+	case l.overtime.planned() && !l.overtime.hasWaitingFault():
+		return evidence.LateWork{Runs: l.lateFault.ifMissed.Runs}
 	}
-	return r.lateFault.ifMissed
+	return l.lateFault.ifMissed
 }
 
 // missesLateWork reports whether a run holds that has found work which a fault could reach by waiting.
 func (s *series) missesLateWork(r *Result) bool {
-	if r.Verdict != checkers.Holds || r.hurried || r.run == nil || r.run.background == nil {
+	if r.Verdict != checkers.Holds || r.hurried || r.run == nil || r.run.lateWork.background == nil {
 		return false
 	}
-	late, _ := r.run.decideLateFault()
+	late, _ := r.run.lateWork.decide()
 	return late != nil
 }
 
 func (s *series) strikeLateWork(r *Result) (*Result, error) {
-	s.start.lateFault, _ = r.run.decideLateFault()
+	s.start.lateFault, _ = r.run.lateWork.decide()
 	return s.begin()
 }

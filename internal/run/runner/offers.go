@@ -13,34 +13,34 @@ import (
 // plan gets an entry for those faults in a second run, and the plans of all other worlds have none.
 
 // lacksOffers reports whether the code has offered a fault, and the plan should have had an entry for that.
-func (r *run) lacksOffers() bool {
-	return ability.Any(r.world, ability.OfferFaults) && !r.takesOffers && r.drawOffers() != nil
+func (pl *planning) lacksOffers() bool {
+	return ability.Any(pl.world, ability.OfferFaults) && !pl.takesOffers && pl.drawOffers() != nil
 }
 
 // withOffers adds that entry to the plan of a second run.
-func (r *run) withOffers(plan faults.Plan) faults.Plan {
-	if !r.takesOffers {
+func (pl *planning) withOffers(plan faults.Plan) faults.Plan {
+	if !pl.takesOffers {
 		return plan
 	}
-	return slices.Concat(r.drawOffers(), plan)
+	return slices.Concat(pl.drawOffers(), plan)
 }
 
 // drawOffers returns the entry, or none in half of the runs.
-func (r *run) drawOffers() faults.Plan {
-	if !r.drawsPlan || r.setup.ownPlan != nil || len(r.servers) == 0 {
+func (pl *planning) drawOffers() faults.Plan {
+	if !pl.drawsPlan || pl.setup.ownPlan != nil || len(pl.servers) == 0 {
 		return nil
 	}
-	draw := choice.NewStream(r.source, "plan", "offers")
+	draw := choice.NewStream(pl.source, "plan", "offers")
 	if draw.N(2) == 0 {
 		return nil
 	}
 	// One fault may hide another, so some runs have only half of them. A call may be made once in a run or a thousand times.
 	entry := faults.React{
-		Then: "buggify", On: "all", Nodes: r.servers, Pick: 1 + int(draw.N(1_000_000)),
+		Then: "buggify", On: "all", Nodes: pl.servers, Pick: 1 + int(draw.N(1_000_000)),
 		Share: choice.Always >> draw.N(2), Rate: 50 * choice.Percent >> draw.N(4),
 		Lately: faults.Duration(time.Second), Lasts: faults.Duration(time.Second), // which it does not use
 	}
-	if !r.allowance().Allows(entry) {
+	if !pl.allowance().Allows(entry) {
 		return nil
 	}
 	return faults.Plan{{Fault: entry}}

@@ -3,11 +3,13 @@ package runner
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -17,6 +19,8 @@ const mostOperators = 64
 
 // An operator carries out the [Setup.Actions] that the plan asks for. They begin in that order.
 type operator struct {
+	*basis
+
 	ordered int         // how many orders it has got
 	inSteps map[int]int // the numbers of the orders that have begun in a step of a list, by the ID of that step
 
@@ -25,8 +29,6 @@ type operator struct {
 	completed  []string // the names of the actions that have ended
 	dismissed  bool     // the faults have ended, so no further one begins
 	overlapped bool     // an action has begun during another one
-
-	coreTrial
 }
 
 // A desk is a client that carries out one of the actions.
@@ -62,56 +64,55 @@ func (s *Setup) actionNames() []string {
 	return sorted.Keys(s.Actions)
 }
 
-// startOperator adds the clients of each action. Actions don't share one, since a machine can either run functions or
+// start adds the clients of each action. Actions don't share one, since a machine can either run functions or
 // execute binaries.
-func (r *run) startOperator() {
-	faults.UseActions(r.world, r.setup.actionNames())
-	for _, action := range r.setup.actionNames() {
-		for i := range max(r.setup.Operators, 1) {
+func (o *operator) start() {
+	faults.UseActions(o.world, o.setup.actionNames())
+	for _, action := range o.setup.actionNames() {
+		for i := range max(o.setup.Operators, 1) {
 			d, name := &desk{action: action}, action
 			if i > 0 {
 				name += " " + strconv.Itoa(i+1)
 			}
-			d.client = (*sim.World)(r.world).Go(name, func(p *sim.Process) { r.operate(p, d) })
-			r.operator.desks = append(r.operator.desks, d)
+			d.client = (*sim.World)(o.world).Go(name, func(p *sim.Process) { o.operate(p, d) })
+			o.desks = append(o.desks, d)
 		}
 	}
 }
 
 // order queues an action.
-func (r *run) order(action string, began func()) {
-	if r.setup.Actions[action] == nil { // a saved plan may be older than the test
+func (o *operator) order(action string, began func()) {
+	if o.setup.Actions[action] == nil { // a saved plan may be older than the test
 		return
 	}
-	o := &r.operator
-	o.queue = append(o.queue, order{action, began, o.ordered})
+	o.queue = append(o.queue, order{action: action, began: began, number: o.ordered})
 	o.ordered++
-	r.dispatch()
+	o.dispatch()
 }
 
 // dispatch gives the first order of the queue to a desk, unless all operators have one.
-func (r *run) dispatch() {
-	o, taken := &r.operator, 0
+func (o *operator) dispatch() {
+	taken := 0
 	for _, d := range o.desks {
 		if d.order != nil {
 			taken++
 		}
 	}
-	if len(o.queue) > 0 && taken < max(r.setup.Operators, 1) {
+	if len(o.queue) > 0 && taken < max(o.setup.Operators, 1) {
 		free := slices.IndexFunc(o.desks, func(d *desk) bool { return d.order == nil && d.action == o.queue[0].action })
 		o.desks[free].order = new(o.queue[0])
 		o.queue = o.queue[1:]
 	}
-	r.world.Notify()
+	o.world.Notify()
 }
 
 // operate carries out the orders of a desk.
-func (r *run) operate(p *sim.Process, d *desk) {
-	w, o := r.world, &r.operator
+func (o *operator) operate(p *sim.Process, d *desk) {
+	w := o.world
 	for {
 		(*engine.Process)(p).Await("a pause between actions", func() bool { return o.dismissed || d.order != nil })
 		if o.dismissed {
-			if r.drawsPlan { // a long search that could have had the action, and never has, is unknown
+			if o.drawsPlan { // a long search that could have had the action, and never has, is unknown
 				w.Sometimes(completesAction+d.action+"”", slices.Contains(o.completed, d.action))
 			}
 			return
@@ -125,11 +126,11 @@ func (r *run) operate(p *sim.Process, d *desk) {
 		conduct.Of(w).Admit((*engine.Process)(p), d.begun)
 		o.noteStep(conduct.Of(w).Taken(), d)
 		d.order.began()
-		r.setup.Actions[d.action](p)
+		o.setup.Actions[d.action](p)
 		p.Log("has completed the action")
 		o.completed = append(o.completed, d.action)
 		d.order, d.busy = nil, false
-		r.dispatch()
+		o.dispatch()
 	}
 }
 
@@ -153,14 +154,30 @@ func (r *Result) ActionsInSteps() map[int]int {
 	return run.operator.inSteps
 }
 
-// dismissOperator is called when the faults end.
-func (r *run) dismissOperator() {
-	o := &r.operator
+// dismiss is called when the faults end. It reports whether an action has begun by then.
+func (o *operator) dismiss() (hasActed bool) {
 	o.dismissed = true
-	if len(r.setup.Actions) > 0 {
-		r.world.Notify()
+	if len(o.setup.Actions) > 0 {
+		o.world.Notify()
 	}
-	if o.busy() || len(o.completed) > 0 {
-		r.tryCore()
+	return o.busy() || len(o.completed) > 0
+}
+
+// completesAction begins the name of the situation that Seedbed has for each action.
+const completesAction = "the operator completes “"
+
+// countActions adds how often the operator has completed each action.
+func (o *operator) countActions(all *evidence.Evidence) {
+	for _, name := range o.setup.actionNames() {
+		var times uint64
+		for _, completed := range o.completed {
+			if completed == name {
+				times++
+			}
+		}
+		all.CountReach(evidence.Action, name, times)
 	}
+	all.Reached = slices.DeleteFunc(all.Reached, func(reach evidence.Reach) bool {
+		return reach.Sort == evidence.Sometimes && strings.HasPrefix(reach.Name, completesAction)
+	})
 }

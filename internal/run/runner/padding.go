@@ -12,7 +12,7 @@ func (c *Client) ValueLength() int { return c.workload.run.injector.ValueLength(
 func (c *checkResults) LongestValue() int { return 0 }
 
 // LongestValue implements [surroundings.Driver].
-func (r *run) LongestValue() int { return r.longestValue }
+func (r *run) LongestValue() int { return r.planning.longestValue }
 
 func longestValue(plan faults.Plan) (length int) {
 	for _, e := range plan {

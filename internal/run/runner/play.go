@@ -17,11 +17,17 @@ import (
 
 // A run can play two scripts: [Setup.Script] before the fault phase, and [Config.Script] as that phase.
 
-// playing is the state of the scripts of a run.
-type playing struct {
+// scripts plays those, and a list of steps.
+type scripts struct {
+	*basis
+	phases   *phases
+	planning *planning
+	operator *operator
+	clients  *clients // nil without a workload
+
 	prelude *conduct.Prelude // nil without [Setup.Script]
-	scripts int              // how many have not ended yet
-	refusal string           // see [Result.Refusal]
+	playing int              // how many scripts have not ended yet
+	refusal string           // why the system has refused a step of one that allows that, or ""
 }
 
 // scripted is what a client has to do with scripts.
@@ -34,76 +40,76 @@ type scripted struct {
 	inputs map[int][]history.Input
 }
 
-// prepareScripts is called before the clients are added.
-func (r *run) prepareScripts() error {
-	if r.config.Script != nil {
-		r.scripts++
+// prepare is called before the clients are added.
+func (sc *scripts) prepare() error {
+	if sc.config.Script != nil {
+		sc.playing++
 	}
-	if r.setup.Script != nil {
-		r.scripts++
-		r.prelude = conduct.NewPrelude(r.world)
+	if sc.setup.Script != nil {
+		sc.playing++
+		sc.prelude = conduct.NewPrelude(sc.world)
 	}
-	if r.scripts > 0 && ability.Any(r.world, ability.RunThreads) {
+	if sc.playing > 0 && ability.Any(sc.world, ability.RunThreads) {
 		return errors.New("a script can't steer machines or programs: want only servers of World.AddNode and World.Serve, or else a plan of faults")
 	}
 	return nil
 }
 
 // playPrelude plays [Setup.Script].
-func (r *run) playPrelude() {
+func (sc *scripts) playPrelude() {
 	var mostDelay time.Duration
-	if r.allowance().Allows(faults.Delay{}) && r.setup.MaxDelay == 0 {
-		mostDelay = r.ownSpan / 2
+	if sc.planning.allowance().Allows(faults.Delay{}) && sc.setup.MaxDelay == 0 {
+		mostDelay = sc.ownSpan / 2
 	}
-	r.endScript(r.prelude.Play(r.newPlay(r.setup.Script), mostDelay))
+	sc.endScript(sc.prelude.Play(sc.newPlay(sc.setup.Script), mostDelay))
 }
 
 // failureOfPrelude returns an error if [Setup.Script] has failed at one of its lines. No fault has caused that, so a search has
 // nothing to shrink and save.
-func (r *run) failureOfPrelude() error {
-	found := r.world.Violations()
-	if len(found) == 0 || found[0].Checker != "script" || r.config.Script != nil {
+func (sc *scripts) failureOfPrelude() error {
+	found := sc.world.Violations()
+	if len(found) == 0 || found[0].Checker != "script" || sc.config.Script != nil {
 		return nil
 	}
 	return fmt.Errorf("Setup.Script fails at %s\nTo see its steps, give the script to simtest.Play", found[0].Message)
 }
 
 // playScript plays [Config.Script].
-func (r *run) playScript(plan faults.Plan, limits conduct.Limits) {
-	play := r.newPlay(r.config.Script)
-	if r.config.KeepLimits {
+func (sc *scripts) playScript(plan faults.Plan, limits conduct.Limits) {
+	play := sc.newPlay(sc.config.Script)
+	if sc.config.KeepLimits {
 		play.Limits = &limits
 	}
-	r.endScript(conduct.Of(r.world).PlayScript(play))
-	if !r.config.KeepLimits && len(plan) == 0 { // no fault is left, so the rest of the phase would only make the report longer
-		r.setup.Span = r.world.Now()
+	sc.endScript(conduct.Of(sc.world).PlayScript(play))
+	if !sc.config.KeepLimits && len(plan) == 0 { // no fault is left, so the rest of the phase would only make the report longer
+		sc.phases.faultsEnd = sc.world.Now()
 	}
 }
 
-func (r *run) newPlay(script func(*sim.Script)) conduct.Play {
+func (sc *scripts) newPlay(script func(*sim.Script)) conduct.Play {
 	return conduct.Play{
 		Script:   func(s *conduct.Script) { script((*sim.Script)(s)) },
-		Patience: r.setup.Bound,
-		Queue:    r.queueOperation,
+		Patience: sc.setup.Bound,
+		Queue:    sc.queueOperation,
 	}
 }
 
-func (r *run) endScript(refusal string) {
-	w := r.world
-	r.scripts--
+func (sc *scripts) endScript(refusal string) {
+	w := sc.world
+	sc.playing--
 	w.Notify()
 	if refusal != "" {
-		r.refusal = refusal
+		sc.refusal = refusal
 		watch.Examined(w).Omit("the end of the script, since the system has refused the step at " + refusal)
 		return
 	}
-	if r.clients == nil || r.over() {
+	if sc.clients == nil || sc.phases.over() {
 		return
 	}
-	for i, s := range r.clients.scripted {
+	for i, s := range sc.clients.scripted {
 		if len(s.queued) > 0 && !s.asked {
 			w.Violate("script", "an operation is never begun", "%s has not begun its operation by the end of the script, "+
-				"because its function has not called Client.Each", w.Name(r.clients.ids[i]))
+				"because its function has not called Client.Each", w.Name(sc.clients.ids[i]))
 		}
 	}
 }
@@ -111,7 +117,7 @@ func (r *run) endScript(refusal string) {
 // HasPrelude reports whether the run has begun with a [Setup.Script].
 func (r *Result) HasPrelude() bool {
 	run, ok := runOf(r.World)
-	return ok && run.prelude != nil
+	return ok && run.scripts.prelude != nil
 }
 
 // Refusal returns the line at which the system has refused a step of a script that allows that, and the reason; or "".
@@ -120,15 +126,15 @@ func (r *Result) Refusal() string {
 	if !ok {
 		return ""
 	}
-	return run.refusal
+	return run.scripts.refusal
 }
 
-func (r *run) queueOperation(client sim.NodeID, op conduct.Operation) error {
-	l := r.clients
-	desk := slices.IndexFunc(r.operator.desks, func(d *desk) bool { return d.client == client })
+func (sc *scripts) queueOperation(client sim.NodeID, op conduct.Operation) error {
+	l := sc.clients
+	desk := slices.IndexFunc(sc.operator.desks, func(d *desk) bool { return d.client == client })
 	switch {
 	case desk >= 0 && op.Number != 0:
-		r.order(r.operator.desks[desk].action, func() {})
+		sc.operator.order(sc.operator.desks[desk].action, func() {})
 		return nil
 	case l == nil || !slices.Contains(l.ids, client):
 		return errors.New("want a client of Setup.Workload, or that of an action for Script.Begin; Script.Go adds one of the script's own")
@@ -151,7 +157,7 @@ func (c *Client) obeyScripts(send func(conduct.Operation)) {
 	s.asked = true
 	for {
 		c.process().Await("a pause before its next operation", func() bool {
-			return len(s.queued) > 0 || r.scripts == 0 && !r.readiness.pending
+			return len(s.queued) > 0 || r.scripts.playing == 0 && !r.phases.pending
 		})
 		if len(s.queued) == 0 {
 			return
@@ -165,7 +171,7 @@ func (c *Client) obeyScripts(send func(conduct.Operation)) {
 // noteInput keeps an operation for [Result.Inputs].
 func (c *storeClient) noteInput(number int, in history.Input) {
 	r, s := c.workload.run, c.scripted()
-	if !r.followsList() || !r.config.Record || c.workload.recovered && number == steplist.LastReads {
+	if !r.followsList() || !r.config.Record || c.workload.run.phases.recovered && number == steplist.LastReads {
 		return
 	}
 	if s.inputs == nil {

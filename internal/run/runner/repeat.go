@@ -52,11 +52,11 @@ type series struct {
 	ctx      context.Context
 	start    attempt // with which the series begins, and begins again
 	latest   attempt // of the result that is being considered
-	progress
+	repairs
 }
 
-// progress is what a series has done since it last began. It keeps each cause from applying without end.
-type progress struct {
+// repairs is what a series has done since it last began. It keeps each cause from applying without end.
+type repairs struct {
 	dealtWith   map[*guests.Cause]int // how often, for the causes of real code
 	upheld      bool                  // a control has shown that things expire
 	restSampled bool                  // a run that holds has been repeated with a rest that skips no time
@@ -143,7 +143,7 @@ func (s *series) resolve(causes []cause) (*Result, error) {
 
 // begin makes the first run of the series, and forgets what earlier ones have shown.
 func (s *series) begin() (*Result, error) {
-	s.latest, s.progress = s.start, progress{}
+	s.latest, s.repairs = s.start, repairs{}
 	return s.again()
 }
 
@@ -218,7 +218,7 @@ func (s *series) checkThoroughly(quick *Result) (*Result, error) {
 
 // lacksOffers reports whether the code has offered faults that the plan should have had: see offers.go.
 func (s *series) lacksOffers(r *Result) bool {
-	return r.Verdict != checkers.Violated && r.run != nil && r.run.lacksOffers()
+	return r.Verdict != checkers.Violated && r.run != nil && r.run.planning.lacksOffers()
 }
 
 func (s *series) takeOffers(*Result) (*Result, error) {

@@ -17,7 +17,7 @@ func (c *checkResults) RecordsRequests() bool { return len(c.made) == 0 }
 
 // RecordsRequests implements [surroundings.Driver]. Those of [Setup.Ready] are no part of the test.
 func (r *run) RecordsRequests() bool {
-	return !r.readiness.pending && r.checkResults.RecordsRequests()
+	return !r.phases.pending && r.checkResults.RecordsRequests()
 }
 
 // requests are the reads of HTTP clients that have succeeded.
@@ -46,7 +46,7 @@ func (succeeded *requests) isProgress(op *history.Operation) bool {
 func (c *Client) Clients() int { return c.workload.Clients }
 
 // Patience returns how long the system may take for an answer after the faults.
-func (c *Client) Patience() time.Duration { return c.workload.run.patience() }
+func (c *Client) Patience() time.Duration { return c.workload.run.patience.length() }
 
 // AwaitCalm waits until the faults have ended, and then for what outlasts them: an action, and servers that shut down.
 func (c *Client) AwaitCalm() {
@@ -58,17 +58,17 @@ func (c *Client) AwaitCalm() {
 }
 
 // Unreliable returns the servers that faults may end.
-func (c *Client) Unreliable() []sim.NodeID { return c.workload.run.crashable() }
+func (c *Client) Unreliable() []sim.NodeID { return c.workload.run.cluster.crashable() }
 
 // MayDraw reports whether the profile and the limits of the run allow a kind of fault that ends servers, even if none of
 // them is fit for it.
 func (c *Client) MayDraw(kind string) bool {
 	r := c.workload.run
 	profile, ok := faults.FindProfile(r.setup.Faults)
-	if !ok || !r.drawsPlan || len(r.crashable()) == 0 {
+	if !ok || !r.drawsPlan || len(r.cluster.crashable()) == 0 {
 		return false
 	}
-	shape := r.shape()
+	shape := r.planning.shape()
 	for i := range shape.Versions {
 		shape.Versions[i] = max(shape.Versions[i], 1)
 	}

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"seedbed.example/internal/plugin/ability"
@@ -28,47 +27,60 @@ const (
 
 // A rest is the last phase of a run.
 type rest struct {
-	decided  bool
+	*basis
+	phases   *phases
+	cluster  *cluster
+	skipper  *skipper
+	overtime *overtime
+
+	restRecord
+}
+
+// A restRecord says how long the rest of a run was meant to be, and how it went.
+type restRecord struct {
+	decided  bool          // the next five fields are set
 	length   time.Duration // 0 if the run has none
 	whole    bool          // no [attempt.restLimit] has made it shorter
-	thorough bool          // see [series.waitForRest]
-	sampled  bool          // see [series.sampleRest]
-	earlier  time.Duration // see [series.earliestAbsence]
+	thorough bool          // if the run fails whenever it skips time, a patient one waits for the whole rest
+	sampled  bool          // if the run holds, it is made again with a rest that skips no time
 
-	waiter sim.NodeID    // the client that looks again after it, or 0
+	// earlier is a shorter length, at which another run looks whether a thing that is absent after the rest was lost before.
+	earlier time.Duration
+
+	waiter sim.NodeID    // the client that looks again after the rest, or 0
 	began  time.Duration // 0 until it has
 	lasted time.Duration
 	over   bool // it has ended without a violation
 }
 
 // isCutShort reports whether a patient run has used up its events before the end of its rest.
-func (r *rest) isCutShort() bool { return r.over && r.lasted < r.length }
+func (r *restRecord) isCutShort() bool { return r.over && r.lasted < r.length }
 
-func (r *rest) isComplete() bool { return r.over && r.whole && !r.isCutShort() }
+func (r *restRecord) isComplete() bool { return r.over && r.whole && !r.isCutShort() }
 
-// restLength returns how long the run rests, or 0. It must not be called before the clients have made their requests.
-func (r *run) restLength() time.Duration {
-	if !r.rest.decided {
-		r.rest.decided = true
-		r.drawRest()
+// decide returns how long the run rests, or 0. It must not be called before the clients have made their requests.
+func (r *rest) decide() time.Duration {
+	if !r.decided {
+		r.decided = true
+		r.draw()
 	}
-	return r.rest.length
+	return r.length
 }
 
-// plannedRest returns [Setup.Rest] or its default, which is 0 for no rest.
-func (r *run) plannedRest() time.Duration {
-	if r.setup.Rest == 0 && r.isService() {
+// planned returns [Setup.Rest] or its default, which is 0 for no rest.
+func (r *rest) planned() time.Duration {
+	if r.setup.Rest == 0 && r.cluster.isService() {
 		return defaultRest
 	}
 	return min(max(r.setup.Rest, 0), sim.MaxTime/2)
 }
 
-// drawRest sets the length of the rest, if the run has one.
-func (r *run) drawRest() {
+// draw sets the length of the rest, if the run has one.
+func (r *rest) draw() {
 	if r.setup.Rest < 0 {
 		watch.Examined(r.world).Omit("what retries, leases and jobs do after the clients have finished, since Setup.Rest is negative")
 	}
-	length := r.plannedRest()
+	length := r.planned()
 	if length == 0 || r.restLimit == noRest || !r.mayRest {
 		return
 	}
@@ -79,9 +91,9 @@ func (r *run) drawRest() {
 	if answer == none && !r.mustRest {
 		return
 	}
-	r.rest.thorough = answer == thorough
+	r.thorough = answer == thorough
 	if ability.Any(r.world, ability.RunThreads) { // nothing else is frozen
-		r.rest.sampled = choice.NewStream(r.source, "rest", "without freezing").N(restsPerSample) == 1
+		r.sampled = choice.NewStream(r.source, "rest", "without freezing").N(restsPerSample) == 1
 	}
 
 	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
@@ -92,14 +104,14 @@ func (r *run) drawRest() {
 		// would have to last for longer than the test has said.
 		length = max(length-(r.world.Now()-r.overtime.began), 0)
 	}
-	r.rest.length, r.rest.whole = min(length, limit), length <= limit
+	r.length, r.whole = min(length, limit), length <= limit
 	if r.setup.Rest == 0 { // so things may expire
-		r.rest.earlier = r.drawEarlierLook()
+		r.earlier = r.drawEarlierLook()
 	}
 }
 
 // drawEarlierLook returns the default rest or a part of it. The lengths shrink by a factor, down to 74 seconds.
-func (r *run) drawEarlierLook() time.Duration {
+func (r *rest) drawEarlierLook() time.Duration {
 	const lengths = 8
 	length := defaultRest
 	for range choice.NewStream(r.source, "rest", "earlier look").N(lengths) {
@@ -112,7 +124,7 @@ func (r *run) drawEarlierLook() time.Duration {
 // the client counts as finished. Only one may call it.
 func (c *Client) AwaitRest() bool {
 	r := c.workload.run
-	if r.restLength() == 0 {
+	if r.rest.decide() == 0 {
 		return false
 	}
 	r.rest.waiter = c.ID()
@@ -123,38 +135,26 @@ func (c *Client) AwaitRest() bool {
 // Rested returns for how long the run has gone on after its clients had finished.
 func (r *Result) Rested() time.Duration { return r.rest.lasted }
 
-// clientsFinished is [sim.World.ClientsFinished], apart from a client that waits for the rest.
-func (r *run) clientsFinished() bool {
+// run lets the time of the rest pass, if the run has one, and reports whether that has ended without a violation.
+func (r *rest) run() bool {
 	w := r.world
-	return !slices.ContainsFunc(w.Clients(), func(id sim.NodeID) bool {
-		return w.Awaits(id) && (id != r.rest.waiter || r.rest.over)
-	})
-}
-
-// comeToRest runs the rest, if the run has one, and then the client that has waited for it.
-func (r *run) comeToRest() {
-	w := r.world
-	r.endFigures()
-	if r.over() || r.restLength() == 0 {
-		return
+	if r.phases.over() || r.decide() == 0 {
+		return false
 	}
-	r.rest.began = w.Now()
-	if r.isHasty() {
-		r.skipUntil(w.Now() + r.rest.length)
+	r.began = w.Now()
+	if r.skipper.isHasty() {
+		r.skipper.skipUntil(w.Now() + r.length)
 	} else {
 		lastEvent := w.Counts().Events + r.restEvents
-		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, w.Now()+r.rest.length)
+		w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, w.Now()+r.length)
 	}
-	r.rest.lasted = w.Now() - r.rest.began
-	if r.over() {
-		return
+	r.lasted = w.Now() - r.began
+	if r.phases.over() {
+		return false
 	}
-	r.rest.over = true
-	if r.rest.isComplete() {
-		watch.Examined(w).Count("", evidence.Rested(r.plannedRest()), 1)
+	r.over = true
+	if r.isComplete() {
+		watch.Examined(w).Count("", evidence.Rested(r.planned()), 1)
 	}
-	if r.rest.waiter != 0 {
-		w.Notify()
-		r.await(w.Now(), w.ClientsFinished, r.lastAnswer)
-	}
+	return true
 }

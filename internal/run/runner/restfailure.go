@@ -59,7 +59,7 @@ func (s *series) waitForReal(hasty *Result) (*Result, error) {
 func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error) {
 	// Setup.Check is called only after the rest, and mostly fails without one too. A ready workload, which asks for a
 	// review, has made its checks before the rest already.
-	if hasty.rest.over && hasty.run.review == nil {
+	if hasty.rest.over && hasty.run.judge.review == nil {
 		prompt, err := s.aside(withoutRest, untilSettled)
 		if err != nil || prompt.Verdict != checkers.Holds {
 			return prompt, err

@@ -32,7 +32,7 @@ func (s *series) sampleRest(hasty *Result) (*Result, error) {
 		return nil, err
 	}
 	// An absence is no violation yet. The control of a patient run is patient too, so no freeze can uphold the excuse.
-	if trial.Verdict == checkers.Holds && !trial.run.excused.used {
+	if trial.Verdict == checkers.Holds && !trial.run.expiry.excused.used {
 		return hasty, nil
 	}
 	s.latest = patient

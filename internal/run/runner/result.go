@@ -12,6 +12,7 @@ import (
 	"seedbed.example/models"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
+	"seedbed.example/sim/history"
 )
 
 // A Result is the outcome of one run.
@@ -43,7 +44,7 @@ type Result struct {
 	overridden *choicelog.Overridden // nil without overrides
 	reasonKind reason.Kind           // of Reason
 	evidence   evidence.Evidence
-	phases
+	lengths
 	ofService bool  // see [Result.IsService]
 	ownSizes  sizes // see [Result.OwnSizes]
 	repeats   bool  // the run repeats one that has failed
@@ -59,12 +60,11 @@ type pairing struct {
 	unlisted        string  // see [Result.Unlisted]
 }
 
-// phases says how long those of a run were.
-type phases struct {
-	span     time.Duration // of the fault phase
-	overtime overtime
-	rest     rest
-	skipped  time.Duration // see [Result.Skipped]
+// lengths says how long the phases of a run were.
+type lengths struct {
+	span    time.Duration // when the fault phase has ended
+	rest    restRecord
+	skipped time.Duration // see [Result.Skipped]
 }
 
 // inSeries is what a result tells the series that its run belongs to.
@@ -83,4 +83,27 @@ func (r *Result) UnusedOverrides() []choice.Override {
 		return r.overridden.Unused()
 	}
 	return nil
+}
+
+// countWorld sets the figures that the world of a run has.
+func (r *Result) countWorld(w *engine.World) {
+	r.Hash = w.Hash()
+	r.Counts = w.Counts()
+	r.Simulated = w.Now()
+	r.Operations = w.History().Len()
+	for _, op := range w.History().Operations() {
+		if op.Outcome != history.Unknown {
+			r.Answered++
+		}
+	}
+}
+
+// countFaults sets the figures of the faults. Possible has the kinds that the profile might have drawn.
+func (r *Result) countFaults(injector *faults.Injector, possible []string) {
+	r.injector = injector
+	r.Late = injector.Late()
+	r.Injected = injector.Injected()
+	for _, kind := range possible {
+		r.Injected[kind] += 0 // an entry with 0 lets a hunt notice a kind that never occurs
+	}
 }

@@ -17,10 +17,12 @@ import (
 // A saboteur breaks a run on purpose, in addition to its faults. The other choices of the run stay as they are, so the
 // same seed without it is the control.
 type saboteur struct {
-	*run
-	kind sabotage.Kind
+	*basis
+	phases  *phases
+	cluster *cluster
+	clients *clients // nil without a workload
+
 	draw *choice.Stream
-	span time.Duration // the length of the fault phase
 }
 
 // startSabotage schedules the sabotage of the run, if it has any.
@@ -29,7 +31,10 @@ func (r *run) startSabotage() {
 	if kind == "" {
 		return
 	}
-	s := &saboteur{run: r, kind: kind, draw: choice.NewStream(r.source, "sabotage", string(kind)), span: r.setup.Span}
+	s := &saboteur{
+		basis: r.basis, phases: r.phases, cluster: r.cluster, clients: r.clients,
+		draw: choice.NewStream(r.source, "sabotage", string(kind)),
+	}
 	switch kind {
 	case sabotage.Wipe:
 		s.wipeDisks()
@@ -46,7 +51,7 @@ func (r *run) startSabotage() {
 // done the most, and only their last checks are left. The others are spread over several orders of magnitude, since
 // the clients of some tests finish within milliseconds.
 func (s *saboteur) moment() time.Duration {
-	last := s.span - s.span/100
+	last := s.setup.Span - s.setup.Span/100
 	if s.draw.N(2) == 0 || s.isNegativeControl() {
 		return last
 	}
@@ -57,7 +62,7 @@ func (s *saboteur) isNegativeControl() bool { return s.around.Purpose == surroun
 
 // at schedules f for a time after the beginning of the fault phase.
 func (s *saboteur) at(after time.Duration, f func()) {
-	s.whenReady(func() { s.world.At(s.origin+after, f) })
+	s.phases.whenReady(func() { s.world.At(s.phases.origin+after, f) })
 }
 
 // strike records that the sabotage has had an effect. What continues a sentence that begins with the name of the node.
@@ -67,17 +72,9 @@ func (s *saboteur) strike(id sim.NodeID, what string) {
 	watch.Examined(w).Count("", evidence.Sabotaged, 1)
 }
 
-// crashable returns the servers that are no stand-ins for a managed service.
-func (r *run) crashable() []sim.NodeID {
-	reliable := func(id sim.NodeID) bool {
-		return slices.Contains(r.setup.Reliable, id) || slices.Contains(r.apis(), id)
-	}
-	return slices.DeleteFunc(slices.Clone(r.servers), reliable)
-}
-
 // wipeDisks makes all servers come back with the disks that they had when the world was built.
 func (s *saboteur) wipeDisks() {
-	at, servers := s.moment(), s.crashable()
+	at, servers := s.moment(), s.cluster.crashable()
 	if s.isNegativeControl() { // which asks whether the test sees a loss, wherever the data is
 		servers = slices.Concat(servers, s.setup.Reliable)
 	}
@@ -96,17 +93,17 @@ func (s *saboteur) restoreOldDisk() {
 	// Which servers use their disks is known only later, so each gets a snapshot.
 	snapshots := make(map[sim.NodeID]func())
 	s.at(earlier, func() {
-		for _, id := range s.crashable() {
+		for _, id := range s.cluster.crashable() {
 			snapshots[id] = life.Of(w, id).Snapshot()
 		}
 	})
 	s.at(at, func() {
-		candidates := slices.DeleteFunc(s.crashable(), func(id sim.NodeID) bool { return !life.Of(w, id).KeepsData() })
+		candidates := slices.DeleteFunc(s.cluster.crashable(), func(id sim.NodeID) bool { return !life.Of(w, id).KeepsData() })
 		if len(candidates) == 0 {
 			return
 		}
 		id := candidates[s.draw.N(uint64(len(candidates)))]
-		s.reboot(id, snapshots[id], "comes back with its disk of "+(s.origin+earlier).Round(time.Millisecond).String())
+		s.reboot(id, snapshots[id], "comes back with its disk of "+(s.phases.origin+earlier).Round(time.Millisecond).String())
 	})
 }
 
@@ -149,7 +146,7 @@ func (s *saboteur) repeatRequests() {
 // repeats draws whether a client sends a request again.
 func (s *saboteur) repeats(client sim.NodeID) bool {
 	const oneIn = 3
-	if s.readiness.pending || s.draw.N(oneIn) != 0 {
+	if s.phases.pending || s.draw.N(oneIn) != 0 {
 		return false
 	}
 	s.strike(client, "sends a request again")

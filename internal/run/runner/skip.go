@@ -4,9 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/plugin/ability"
-	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim"
 )
 
@@ -32,18 +29,13 @@ const (
 	patientEvents = 2 * outageEvents
 )
 
-// isService reports whether the world is that of a service, which may work in the background.
-func (r *run) isService() bool {
-	w := r.world
-	if !ability.Any(r.world, ability.Connect) {
-		return false
-	}
-	needed, _ := r.dependencies()
-	if r.setup.readyMade() || r.setup.Ready != nil || len(needed) > 0 || ability.Any(w, ability.Stock) {
-		return true
-	}
-	examined := watch.Examined(w).Sum()
-	return examined.Count(evidence.Requests) > 0
+// A skipper skips time, and counts how much.
+type skipper struct {
+	*basis
+	phases *phases
+
+	skipped time.Duration // in all, with frozen machines
+	inWaits skippedWaits  // what has followed the part of it in which clients have waited
 }
 
 // IsService reports whether the run is one of a service, whose trials skip time.
@@ -59,11 +51,11 @@ func (r *Result) IsReadyMade() bool {
 func (r *Result) Skipped() time.Duration { return r.skipped }
 
 // isHasty reports whether the run skips the time in which no client waits for anything.
-func (r *run) isHasty() bool { return r.maySkip && !r.patient }
+func (s *skipper) isHasty() bool { return s.maySkip && !s.patient }
 
 // skip freezes machines for most of the coming time. It only schedules that, and the caller lets the time pass.
-func (r *run) skip(machines []sim.NodeID, length time.Duration) {
-	w := r.world
+func (s *skipper) skip(machines []sim.NodeID, length time.Duration) {
+	w := s.world
 	thawAt := w.Now() + length - awakeTime
 	lastChance := w.Now() + min(length/4, time.Second) // some services are never quiet
 
@@ -79,7 +71,7 @@ func (r *run) skip(machines []sim.NodeID, length time.Duration) {
 			lookLater()
 			return
 		}
-		r.skipped += thawAt - w.Now()
+		s.skipped += thawAt - w.Now()
 		thaw := w.Freeze(machines)
 		w.At(thawAt, thaw)
 	}
@@ -89,19 +81,19 @@ func (r *run) skip(machines []sim.NodeID, length time.Duration) {
 }
 
 // skipUntil runs the world until a time, and skips most of it.
-func (r *run) skipUntil(end time.Duration) {
-	w := r.world
+func (s *skipper) skipUntil(end time.Duration) {
+	w := s.world
 	began := w.Now()
 	machines := slices.Concat(w.Servers(), w.Clients())
 	// A lease that has only just expired takes one poll to be noticed, and another to be taken.
 	const lastPolls = 2 * time.Second
 	length := max(end-began-lastPolls, 0)
 	for _, stop := range append(growing(firstStop, stopFactor, length), length+lastPolls/2, length+lastPolls) {
-		if r.over() {
+		if s.phases.over() {
 			return
 		}
 		until := min(began+stop, end)
-		r.skip(machines, until-w.Now())
+		s.skip(machines, until-w.Now())
 		w.RunUntil(until)
 	}
 }

@@ -23,8 +23,6 @@ type spec struct {
 	stopsEarly  bool          // the run is one of a search, and no saved one
 	mayRest     bool          // it may go on when its clients have finished
 	maySkip     bool          // it may freeze its machines for most of a long wait
-
-	initialGroups [][]sim.NodeID // see [Setup.Groups]; nil without those
 }
 
 // resolve completes the setup that Build has returned, and describes the run. It sets the values of all parameters, and
@@ -52,8 +50,9 @@ func (r *run) resolve(values Values) error {
 		s.Done = func() bool { return s.Missing() == "" }
 	}
 	err := s.applyParameters(values, config.defaultProfile())
-	groups, wrongGroups := r.firstGroups()
-	r.initialGroups, r.groups = groups, groups
+	r.phases.faultsEnd = s.Span
+	groups, wrongGroups := r.cluster.firstGroups()
+	r.cluster.initialGroups, r.cluster.groups = groups, groups
 	return errors.Join(err, s.checkSizes(len(r.servers)), s.check(r.servers), wrongGroups)
 }
 

@@ -45,28 +45,28 @@ var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 }
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
-func (r *run) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
+func (pl *planning) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
 	if profile.ID != "mix" || !shape.Machines || config.Choices.IsPCT() {
 		return nil
 	}
-	draw := choice.NewStream(r.source, "plan", "setup style")
+	draw := choice.NewStream(pl.source, "plan", "setup style")
 	answer := draw.N(uint64(len(setupStyles)))
 	style := setupStyles[answer]
-	if style == nil && r.setup.Workload.Store == nil && r.isService() {
+	if style == nil && pl.setup.Workload.Store == nil && pl.cluster.isService() {
 		style = serviceStyles[answer]
 	}
 	if style == nil {
 		return nil
 	}
-	p := r.newPlanner(draw, profile, shape)
+	p := pl.newPlanner(draw, profile, shape)
 	plan := style(p)
 	plan.Sort()
 	return p.allowed.Limit(plan)
 }
 
-func (r *run) newPlanner(draw *choice.Stream, profile faults.Profile, shape faults.Shape) *planner {
+func (pl *planning) newPlanner(draw *choice.Stream, profile faults.Profile, shape faults.Shape) *planner {
 	allowed := profile.Allowance(shape)
-	return &planner{Stream: draw, world: r.world, setup: &r.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()}
+	return &planner{Stream: draw, world: pl.world, setup: &pl.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()}
 }
 
 func (p *planner) draws(kind string) bool { return slices.Contains(p.kinds, kind) }
@@ -78,7 +78,7 @@ func (p *planner) during(from, to time.Duration) time.Duration {
 }
 
 // mayLoseConnections reports whether connections between servers may die without a reset. Correct code takes minutes to
-// notice that, and only the default bound grows by those: see [run.detection].
+// notice that, and only the default bound grows by those: see [patience.detection].
 func mayLoseConnections(setup *Setup, shape faults.Shape, allowed faults.Allowance) bool {
 	hasConnections := shape.Machines && shape.Nodes > 1
 	return hasConnections && setup.Faults == "mix" && setup.Bound == defaultBound && !allowed.Excludes("blackhole")

@@ -27,17 +27,61 @@ type request struct {
 }
 
 var requestTable = []request{
-	{evidence.SetupFaults, wholeField((*run).statesProfile), (*run).hadStatedProfile},
-	{evidence.SetupWith, func(r *run) []string { return r.setup.With }, (*run).hadFault},
-	{evidence.SetupActions, func(r *run) []string { return r.setup.actionNames() }, (*run).completedAction},
-	{evidence.SetupOperators, wholeField(func(r *run) bool { return r.setup.Operators > 1 }), (*run).overlappedActions},
-	{evidence.EnvBuggify, func(r *run) []string { return r.setup.Alternatives }, (*run).tookOffer},
-	{evidence.SetupKinds, wholeField(func(r *run) bool { return len(r.setup.Kinds) > 0 }), (*run).struckKinds},
-	{evidence.SetupPoints, wholeField(func(r *run) bool { return len(r.setup.Points) > 0 }), (*run).struckPoints},
-	{evidence.SetupInterleave, wholeField(func(r *run) bool { return r.setup.Interleave > 0 }), (*run).interleaved},
-	{evidence.SetupCore, wholeField((*run).statesPartialCore), (*run).hadSmallestCore},
-	{evidence.SetupRestDown, wholeField((*run).wantsServersDown), (*run).hadPartialCore},
-	{evidence.SetupRest, wholeField(func(r *run) bool { return r.plannedRest() > 0 }), (*run).hadWholeRest},
+	{
+		field: evidence.SetupFaults,
+		names: wholeField(func(r *run) bool { return r.stated.id != "" }),
+		used:  hadStatedProfile,
+	},
+	{
+		field: evidence.SetupWith,
+		names: func(r *run) []string { return r.setup.With },
+		used:  hadFault,
+	},
+	{
+		field: evidence.SetupActions,
+		names: func(r *run) []string { return r.setup.actionNames() },
+		used:  func(r *run, action string) bool { return slices.Contains(r.operator.completed, action) },
+	},
+	{
+		field: evidence.SetupOperators,
+		names: wholeField(func(r *run) bool { return r.setup.Operators > 1 }),
+		used:  func(r *run, _ string) bool { return r.operator.overlapped },
+	},
+	{
+		field: evidence.EnvBuggify,
+		names: func(r *run) []string { return r.setup.Alternatives },
+		used:  tookOffer,
+	},
+	{
+		field: evidence.SetupKinds,
+		names: wholeField(func(r *run) bool { return len(r.setup.Kinds) > 0 }),
+		used:  func(r *run, _ string) bool { return r.injector.StruckAt(r.setup.Kinds, nil) },
+	},
+	{
+		field: evidence.SetupPoints,
+		names: wholeField(func(r *run) bool { return len(r.setup.Points) > 0 }),
+		used:  func(r *run, _ string) bool { return r.injector.StruckAt(nil, r.setup.Points) },
+	},
+	{
+		field: evidence.SetupInterleave,
+		names: wholeField(func(r *run) bool { return r.setup.Interleave > 0 }),
+		used:  func(r *run, _ string) bool { return r.world.Interleaved() },
+	},
+	{
+		field: evidence.SetupCore,
+		names: wholeField(func(r *run) bool { return r.setup.Core > 0 && r.cluster.spareServers() > 0 }),
+		used:  func(r *run, _ string) bool { return r.core.isSmallest() },
+	},
+	{
+		field: evidence.SetupRestDown,
+		names: wholeField(func(r *run) bool { return r.setup.RestDown }),
+		used:  func(r *run, _ string) bool { return r.core.isPartial() },
+	},
+	{
+		field: evidence.SetupRest,
+		names: wholeField(func(r *run) bool { return r.rest.planned() > 0 }),
+		used:  func(r *run, _ string) bool { return r.rest.isComplete() },
+	},
 }
 
 // wholeField returns the names of a field that is counted as a whole, if the setup makes the request.
@@ -67,9 +111,7 @@ type statedProfile struct {
 	swept    bool // the run looks for the places at which the faults of its profile apply
 }
 
-func (r *run) statesProfile() bool { return r.stated.id != "" }
-
-func (r *run) hadStatedProfile(string) bool {
+func hadStatedProfile(r *run, _ string) bool {
 	switch {
 	case r.stated.replaced || r.setup.Faults != r.stated.id:
 		return false
@@ -81,57 +123,14 @@ func (r *run) hadStatedProfile(string) bool {
 }
 
 // hadFault also finds a fault that was aimed at a place, or that has reacted to the run.
-func (r *run) hadFault(kind string) bool {
+func hadFault(r *run, kind string) bool {
 	return r.injector.Injected()[kind] > 0 || slices.Contains(r.injector.Occurred(), kind)
 }
 
-func (r *run) completedAction(name string) bool {
-	return slices.Contains(r.operator.completed, name)
-}
-
-func (r *run) overlappedActions(string) bool { return r.operator.overlapped }
-
 // tookOffer is for the code on machines. The world itself counts the alternatives of nodes, declared or not.
-func (r *run) tookOffer(name string) bool {
+func tookOffer(r *run, name string) bool {
 	return ability.Any(r.world, ability.OfferFaults) && watch.Examined(r.world).Evidence.Count(evidence.Offered(name)) > 0
 }
-
-func (r *run) struckKinds(string) bool { return r.injector.StruckAt(r.setup.Kinds, nil) }
-
-func (r *run) struckPoints(string) bool { return r.injector.StruckAt(nil, r.setup.Points) }
-
-func (r *run) interleaved(string) bool { return r.world.Interleaved() }
-
-// spareServers returns how many servers may be outside the core.
-func (r *run) spareServers() int {
-	if r.initialGroups != nil {
-		core := r.servers
-		for len(r.dispensable(r.initialGroups, core)) > 0 {
-			core = except(core, r.dispensable(r.initialGroups, core)[0])
-		}
-		return len(r.servers) - len(core)
-	}
-	_, others := r.dependencies()
-	return max(len(others)-r.setup.core(len(others)), 0)
-}
-
-func (r *run) statesPartialCore() bool { return r.setup.Core > 0 && r.spareServers() > 0 }
-
-func (r *run) wantsServersDown() bool { return r.setup.RestDown }
-
-// hadPartialCore reports whether the faults have ended, and not on all servers.
-func (r *run) hadPartialCore(string) bool { return len(r.core) > 0 && len(r.core) < len(r.servers) }
-
-// hadSmallestCore reports whether the core was no larger than it must be, and had to do without another server.
-func (r *run) hadSmallestCore(string) bool {
-	smallest := len(r.core) == len(r.servers)-r.spareServers()
-	if r.groups != nil {
-		smallest = len(r.core) > 0 && len(r.dispensable(r.groups, r.core)) == 0
-	}
-	return smallest && (r.setup.RestDown || r.injector.HasLastingFaults())
-}
-
-func (r *run) hadWholeRest(string) bool { return r.rest.isComplete() }
 
 // terms are what a strategy must know of a setup if it makes plans and answers by itself.
 type terms struct {
@@ -148,14 +147,14 @@ func (r *Result) Terms() terms {
 	if !ok {
 		return terms{}
 	}
-	t := terms{Shape: run.shape(), Profile: run.setup.Faults}
-	t.Shape.Span -= run.origin // from which the times of a plan count
-	if run.plannedRest() > 0 { // see drawRest
+	t := terms{Shape: run.planning.shape(), Profile: run.setup.Faults}
+	t.Shape.Span -= run.phases.origin // from which the times of a plan count
+	if run.rest.planned() > 0 {       // see rest.draw
 		t.Answers = append(t.Answers, choice.Override{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1})
 	}
 	if run.setup.RestDown {
 		// The core is drawn by two choices for each server that it leaves out: whether it does so, and which one that is.
-		for i := range uint64(run.spareServers()) {
+		for i := range uint64(run.cluster.spareServers()) {
 			t.Answers = append(t.Answers, choice.Override{Key: choice.Key{Domain: "core", Subject: "nodes", Index: 2 * i}, Value: 1})
 		}
 	}

@@ -14,17 +14,30 @@ import (
 	"seedbed.example/internal/run/guests"
 )
 
+// A judge gives a run its verdict.
+type judge struct {
+	*basis
+	cluster  *cluster
+	recovery *recovery
+	expiry   *expiry
+	checks   *checkResults
+
+	review         review // with which a workload wants to test its violation, or nil
+	checked        bool   // [Setup.Check] has been called
+	checkIsExcused bool   // it has returned violations, and the run has passed over them
+}
+
 // decide gives the result of a run its verdict, after the phases have ended and before the world is closed.
-func (r *run) decide(result *Result) {
-	verdict, violations := r.check()
+func (j *judge) decide(result *Result) {
+	verdict, violations := j.check()
 	result.Verdict, result.Violations = verdict, violations
 
 	var doubt reason.Reason
 	switch verdict {
 	case checkers.Unknown:
-		doubt = reason.New(reason.Undecided, cmp.Or(r.undecided, outOfTime))
+		doubt = reason.New(reason.Undecided, cmp.Or(j.checks.undecided, outOfTime))
 	case checkers.Violated:
-		doubt = cmp.Or(r.unsupported(violations), r.excuse(violations[0]))
+		doubt = cmp.Or(unsupported(j.world, violations), j.excuse(violations[0]))
 	}
 	if doubt.Exists() {
 		result.SetUnknown(doubt)
@@ -36,20 +49,20 @@ const outOfTime = "the check could not decide: its steps are limited, and it dec
 	"if there are fewer operations on one key, or if all written values differ"
 
 // check returns what the world and [Setup.Check] have found. There are violations if and only if the verdict is violated.
-func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
-	w := r.world
-	if r.setup.Check != nil && len(w.Violations()) == 0 && r.extent() != steplist.ListOnly {
-		w.CatchPanic("the check", func() { verdict, found = r.setup.Check() })
-		r.checked = true
+func (j *judge) check() (verdict checkers.Verdict, found []checkers.Violation) {
+	w := j.world
+	if j.setup.Check != nil && len(w.Violations()) == 0 && j.extent() != steplist.ListOnly {
+		w.CatchPanic("the check", func() { verdict, found = j.setup.Check() })
+		j.checked = true
 	}
 	verdict, found = reconcile(verdict, found)
-	if verdict == checkers.Violated && r.excusesAll(found) {
-		verdict, found, r.checkIsExcused = checkers.Holds, nil, true
+	if verdict == checkers.Violated && j.expiry.excusesAll(found) {
+		verdict, found, j.checkIsExcused = checkers.Holds, nil, true
 	}
 
 	// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
-	if verdict != checkers.Violated && len(w.Violations()) == 0 && r.extent() == steplist.WholeRun {
-		r.awaitPrograms()
+	if verdict != checkers.Violated && len(w.Violations()) == 0 && j.extent() == steplist.WholeRun {
+		j.recovery.awaitPrograms()
 	}
 	if len(w.Violations()) == 0 {
 		w.CatchPanic("the description of operations", func() { addCounterexamples(found) })
@@ -59,10 +72,12 @@ func (r *run) check() (verdict checkers.Verdict, found []checkers.Violation) {
 	}
 
 	// A wrong answer matters more than its cost. A trial of the shrinker may end before the figures do.
-	if verdict != checkers.Violated && r.extent() == steplist.WholeRun {
-		overruns := r.overruns()
-		if len(overruns) > 0 {
-			return checkers.Violated, overruns
+	if verdict != checkers.Violated && j.extent() == steplist.WholeRun {
+		// A list of steps that a failure was shrunk to has lost most of its load, and so has the script that is written from it.
+		isShrunk := j.followsList() && (j.config.Script == nil || j.config.KeepLimits)
+		exceeded := overruns(w, isShrunk)
+		if len(exceeded) > 0 {
+			return checkers.Violated, exceeded
 		}
 	}
 	return verdict, found
@@ -129,13 +144,13 @@ func omitRepeatedLines(found []checkers.Violation) {
 }
 
 // unsupported returns a reason if the violations come from a limit of the simulation, and say nothing about the code.
-func (r *run) unsupported(found []checkers.Violation) reason.Reason {
+func unsupported(w *engine.World, found []checkers.Violation) reason.Reason {
 	for _, v := range found {
 		if reason.Kind(v.Checker) == reason.Unsupported {
 			return reason.New(reason.Unsupported, v.Checker+": "+v.Message)
 		}
 	}
-	doubt := guests.Of(r.world).Doubt(found[0].Checker + ": " + found[0].Message)
+	doubt := guests.Of(w).Doubt(found[0].Checker + ": " + found[0].Message)
 	if doubt == "" {
 		return reason.Reason{}
 	}

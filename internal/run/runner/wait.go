@@ -41,7 +41,7 @@ type wait struct {
 // BeginWait returns a wait whose check is made at a deadline.
 func (c *Client) BeginWait(deadline time.Duration) *wait {
 	r := c.workload.run
-	return &wait{client: c, deadline: deadline, events: r.world.Counts().Events, skipped: r.skipped}
+	return &wait{client: c, deadline: deadline, events: r.world.Counts().Events, skipped: r.skipper.skipped}
 }
 
 // IsHasty reports whether the run skips all of a wait that it can.
@@ -63,12 +63,12 @@ func (w *wait) Pause(length time.Duration) {
 	for left := time.Duration(pieces); left > 0; left-- {
 		piece := max(end-r.world.Now(), 0) / left
 		skippable := w.skippable(piece)
-		r.skip(r.servers, skippable)
+		r.skipper.skip(r.servers, skippable)
 		if skippable >= shortestSkip {
-			r.skippedWaits.happened = true
+			r.skipper.inWaits.happened = true
 		}
 		// It is the client that waits, so the service is not taken to be stuck.
-		w.client.workload.progressed = r.world.Now() + piece
+		r.progress.noted = r.world.Now() + piece
 		w.client.Sleep(piece)
 	}
 }
@@ -76,12 +76,12 @@ func (w *wait) Pause(length time.Duration) {
 // Pass tells the run that the check has passed.
 func (w *wait) Pass() {
 	r := w.client.workload.run
-	if r.skipped == w.skipped {
+	if r.skipper.skipped == w.skipped {
 		return
 	}
-	r.skippedWaits.passed = true
+	r.skipper.inWaits.passed = true
 	if r.world.Now() > w.deadline {
-		r.skippedWaits.passedLate = true
+		r.skipper.inWaits.passedLate = true
 	}
 }
 
@@ -107,12 +107,12 @@ func (s *series) mayDependOnWait(r *Result) bool {
 	if r.run == nil || r.hurried || r.Verdict == checkers.Unknown {
 		return false
 	}
-	skipped := r.run.skippedWaits
+	skipped := r.run.skipper.inWaits
 	if r.Verdict == checkers.Holds {
 		return skipped.passed
 	}
 	// The check of a workload that asks for a review has failed before that time too. But what it calls late may be lost.
-	if r.run.review != nil {
+	if r.run.judge.review != nil {
 		return skipped.passedLate && s.latest.waits != longWaits
 	}
 	return skipped.happened && !s.latest.around.Purpose.TrustsSkips()

@@ -1,0 +1,172 @@
+package runner
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/sim"
+)
+
+// A cluster knows the roles of the servers: which are dependencies of the service, and which must have quorums.
+type cluster struct {
+	*basis
+
+	// Both are nil without [Setup.Groups]. Each group is sorted, and is not empty.
+	initialGroups [][]sim.NodeID // when the world was built
+	groups        [][]sim.NodeID // as that function has last returned any
+}
+
+// databases returns the servers that package postgres has added.
+func (c *cluster) databases() []sim.NodeID { return ability.Among(c.world, c.servers, ability.Commit) }
+
+// apis returns the servers that stand in for outside APIs.
+func (c *cluster) apis() []sim.NodeID { return ability.Among(c.world, c.servers, ability.StandIn) }
+
+// dependencies divides the servers into databases, APIs and reliable ones, without which no service can do, and the
+// others.
+func (c *cluster) dependencies() (needed, others []sim.NodeID) {
+	needed = slices.Compact(sorted.From(slices.Values(slices.Concat(c.databases(), c.apis(), c.setup.Reliable))))
+	isNeeded := func(id sim.NodeID) bool { return slices.Contains(needed, id) }
+	return needed, slices.DeleteFunc(slices.Clone(c.servers), isNeeded)
+}
+
+// onlyStock reports whether there is no server to which faults could react.
+func (c *cluster) onlyStock() bool {
+	return len(ability.Among(c.world, c.servers, ability.Stock)) == len(c.servers)
+}
+
+// firstGroups returns the [Setup.Groups] of a world that has just been built, or nil if it names none.
+func (c *cluster) firstGroups() ([][]sim.NodeID, error) {
+	if c.setup.Groups == nil {
+		return nil, nil
+	}
+	groups, err := c.askGroups()
+	if err == nil && len(groups) == 0 && len(c.world.Violations()) == 0 {
+		err = errors.New("scenarios.Setup.Groups returns no group at the start of the run: want the groups that the servers form at first")
+	}
+	return groups, err
+}
+
+// askGroups returns a copy of what [Setup.Groups] returns now.
+func (c *cluster) askGroups() (groups [][]sim.NodeID, err error) {
+	var stated [][]sim.NodeID
+	c.world.CatchPanic("Setup.Groups", func() { stated = c.setup.Groups() })
+	for _, group := range stated {
+		members := slices.Compact(slices.Sorted(slices.Values(group)))
+		isStranger := func(id sim.NodeID) bool { return !slices.Contains(c.servers, id) }
+		if slices.ContainsFunc(members, isStranger) {
+			return nil, fmt.Errorf("scenarios.Setup.Groups returns the group %v: want servers from 1 to %d", group, len(c.servers))
+		}
+		if len(members) > 0 {
+			groups = append(groups, members)
+		}
+	}
+	return groups, nil
+}
+
+// currentGroups returns the groups of which each needs a quorum now. If [Setup.Groups] returns none, as it may while the
+// servers that it asks are down, they are those of its last call.
+func (c *cluster) currentGroups() [][]sim.NodeID {
+	if c.setup.Groups == nil {
+		_, others := c.dependencies()
+		return [][]sim.NodeID{others}
+	}
+	groups, err := c.askGroups()
+	if err != nil && len(c.world.Violations()) == 0 {
+		c.world.Violate("check", "", "%v", err)
+	}
+	if len(groups) > 0 {
+		c.groups = groups
+	}
+	return c.groups
+}
+
+// haveQuorums reports whether enough servers of each group work.
+func (c *cluster) haveQuorums(groups [][]sim.NodeID, working []sim.NodeID) bool {
+	for _, group := range groups {
+		count := 0
+		for _, member := range group {
+			if slices.Contains(working, member) {
+				count++
+			}
+		}
+		if count < c.setup.core(len(group)) {
+			return false
+		}
+	}
+	return true
+}
+
+// dispensable returns the servers of a core without each of which all groups still have their quorums. Nobody knows what
+// those in no group are needed for, so they stay.
+func (c *cluster) dispensable(groups [][]sim.NodeID, core []sim.NodeID) []sim.NodeID {
+	needed, _ := c.dependencies()
+	members := slices.Concat(groups...)
+	return slices.DeleteFunc(slices.Clone(core), func(id sim.NodeID) bool {
+		return slices.Contains(needed, id) || !slices.Contains(members, id) || !c.haveQuorums(groups, except(core, id))
+	})
+}
+
+// names returns the names of servers, or "nodes [1 2]" if they are named by their numbers.
+func (c *cluster) names(servers []sim.NodeID) string {
+	var names []string
+	numbered := true
+	for _, id := range servers {
+		name := c.world.Name(id)
+		names, numbered = append(names, name), numbered && name == "node "+id.String()
+	}
+	if numbered {
+		return fmt.Sprint("nodes ", servers)
+	}
+	return strings.Join(names, ", ")
+}
+
+// crashable returns the servers that are no stand-ins for a managed service.
+func (c *cluster) crashable() []sim.NodeID {
+	reliable := func(id sim.NodeID) bool {
+		return slices.Contains(c.setup.Reliable, id) || slices.Contains(c.apis(), id)
+	}
+	return slices.DeleteFunc(slices.Clone(c.servers), reliable)
+}
+
+// isService reports whether the world is that of a service, which may work in the background.
+func (c *cluster) isService() bool {
+	if !ability.Any(c.world, ability.Connect) {
+		return false
+	}
+	return c.setup.readyMade() || c.setup.Ready != nil || len(c.setup.Reliable) > 0 || showsService(c.world)
+}
+
+// showsService reports whether a world has the dependencies of a service, or clients that have sent requests.
+func showsService(w *engine.World) bool {
+	if ability.Any(w, ability.Commit|ability.StandIn|ability.Stock) {
+		return true
+	}
+	examined := watch.Examined(w).Sum()
+	return examined.Count(evidence.Requests) > 0
+}
+
+// spareServers returns how many servers may be outside the core.
+func (c *cluster) spareServers() int {
+	if c.initialGroups != nil {
+		core := c.servers
+		for len(c.dispensable(c.initialGroups, core)) > 0 {
+			core = except(core, c.dispensable(c.initialGroups, core)[0])
+		}
+		return len(c.servers) - len(core)
+	}
+	_, others := c.dependencies()
+	return max(len(others)-c.setup.core(len(others)), 0)
+}
+
+// except returns a copy of a list without some servers.
+func except(all []sim.NodeID, some ...sim.NodeID) []sim.NodeID {
+	return slices.DeleteFunc(slices.Clone(all), func(id sim.NodeID) bool { return slices.Contains(some, id) })
+}
