@@ -4,6 +4,7 @@ import (
 	"errors"
 	"go/build"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,26 +17,35 @@ import (
 // import those of its own layer and below. A directory stands for all packages in it.
 var layers = [][]string{
 	{"sim/choice", "internal/base"},
-	{"network", "clock", "storage", "sim/history", "internal/core/simnet", "internal/core/simdisk", "internal/realcode/tcp", "internal/core/checklog",
-		"internal/core/choicelog", "internal/histories/historyfile", "internal/core/callstack", "internal/core/envelope", "internal/toolchain"},
-	{"internal/core/engine"},
-	{"internal/realcode", "internal/plugin/record", "internal/plugin/conduct", "internal/plugin/watch"},
-	{"internal/realcode/host"},
+	{"network", "clock", "storage", "sim/history", "internal/core", "internal/histories/historyfile"},
+	{"internal/plugin", "internal/run/sabotage"},
+	{"internal/run/surroundings", "internal/run/guests"},
+	{"internal/realcode"},
 	{"sim"},
 	{"sim/faults", "internal/run/faults", "sim/buggify", "sim/live", "sim/simhttp", "sim/postgres", "sim/redis", "sim/machinetest", "sim/nativetest", "models",
 		"internal/run/shadow", "internal/plugin/narrate"},
 	{"invariant"},
 	{"checkers", "protocols"},
-	{"internal/run/runner"},
+	{"internal/run"},
 	{"scenarios", "internal/teach/bundled"},
 	{"internal/report"},
 	{"internal/search"},
-	{"internal/search"},
-	{"internal/teach"},
-	{"internal/command"},
+	{"internal/gotest", "internal/histories", "internal/teach"},
 	{"simtest", "cli", "porcupinecheck"},
 	{"cmd", "examples"},
 	{"internal/dev"},
+}
+
+// wings are the optional parts of Seedbed, each with the packages outside of any wing that may import it. The commands, and
+// the tools of this repository, may import all.
+var wings = map[string][]string{
+	"internal/realcode": {
+		"sim", "sim/postgres", "scenarios/web", "simtest", // the faces of real code
+		"internal/search/executor", "internal/search/diagnosis", "internal/search/doctor",
+	},
+	"internal/gotest":    nil,
+	"internal/histories": nil,
+	"internal/teach":     {"scenarios/builtin"},
 }
 
 func within(path, dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") }
@@ -109,6 +119,25 @@ func TestPackagesImportDownwards(t *testing.T) {
 	}
 }
 
+func TestSimulatorLeavesOutItsWings(t *testing.T) {
+	exempt := []string{"cli", "cmd", "examples", "fleet", "integrations", "internal/dev"}
+	exempt = slices.AppendSeq(exempt, maps.Keys(wings))
+	all := packages(t)
+	for wing, allowed := range wings {
+		var importers []string
+		for path, found := range all {
+			isExempt := slices.ContainsFunc(exempt, func(dir string) bool { return within(path, dir) })
+			if !isExempt && slices.ContainsFunc(own(found.Imports), func(to string) bool { return within(to, wing) }) {
+				importers = append(importers, path)
+			}
+		}
+		slices.Sort(importers)
+		if want := slices.Sorted(slices.Values(allowed)); !slices.Equal(importers, want) {
+			t.Errorf("%s is imported by %q, want only %q", wing, importers, want)
+		}
+	}
+}
+
 func TestArchitectureIsShortAndNamesTheLayers(t *testing.T) {
 	data, err := os.ReadFile("ARCHITECTURE.md")
 	if err != nil {
@@ -125,6 +154,10 @@ func TestArchitectureIsShortAndNamesTheLayers(t *testing.T) {
 	for _, group := range groups {
 		if !regexp.MustCompile(`\b` + group.Name() + `\b`).MatchString(page) {
 			t.Errorf("ARCHITECTURE.md does not name internal/%s", group.Name())
+		}
+		readme := "internal/" + group.Name() + "/README.md"
+		if !strings.Contains(page, "("+readme+")") {
+			t.Errorf("ARCHITECTURE.md has no link to %s, which says what that directory is for", readme)
 		}
 	}
 }
