@@ -6,7 +6,6 @@ import (
 	"go/build/constraint"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"net/url"
 	"os"
 	"path"
@@ -124,6 +123,14 @@ func newNames(pkg *goPackage, importPath string) *names {
 	}
 }
 
+// predeclared has the predeclared identifiers of Go. Package go/types knows them too, but would add seconds to the first
+// build of each test.
+var predeclared = strings.Fields(`
+	any bool byte comparable complex64 complex128 error float32 float64 int int8 int16 int32 int64 rune string
+	uint uint8 uint16 uint32 uint64 uintptr
+	true false iota nil
+	append cap clear close complex copy delete imag len make max min new panic print println real recover`)
+
 // unique returns a new identifier that resembles a text, such as "client1" for "client 1".
 func (n *names) unique(text string) string {
 	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
@@ -136,7 +143,7 @@ func (n *names) unique(text string) string {
 		base = "node" + base
 	}
 	name := base
-	for number := 2; n.taken[name] || n.pkg.declared[name] || types.Universe.Lookup(name) != nil; number++ {
+	for number := 2; n.taken[name] || n.pkg.declared[name] || slices.Contains(predeclared, name); number++ {
 		name = fmt.Sprint(base, "_", number)
 	}
 	n.taken[name] = true

@@ -1,6 +1,7 @@
 package testwriter
 
 import (
+	"go/types"
 	"reflect"
 	"testing"
 
@@ -29,6 +30,15 @@ func TestTimerIsAMethodExpressionThatCompiles(t *testing.T) {
 	} {
 		if got := n.timer(actor.NewTimer(f), "literal"); got != want {
 			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestVariableDoesNotHideAPredeclaredName(t *testing.T) {
+	n := newNames(&goPackage{name: "store"}, "example.com/store")
+	for _, name := range types.Universe.Names() {
+		if n.unique(name) == name {
+			t.Errorf("a variable is called %s", name)
 		}
 	}
 }
