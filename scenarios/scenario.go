@@ -78,9 +78,8 @@ func (s *Scenario) Shape(config Config) (shape faults.Shape, ok bool) {
 // repeat a failure without skipping time, or as a control without faults. The result describes the one run that counts.
 // docs/reference/repetitions.md lists the reasons to repeat a run.
 //
-// Config{Seed: n} is not the run that go test or the command makes of seed n: unless a profile is named, its faults come
-// from the profile "swarm", and theirs from "mix". Set [Config.Mixed] to get their run, and give Config.Parameters what
-// the test or the command line sets. Run does not shrink or save a failure.
+// Config{Seed: n} is the run that go test and the command make of seed n, unless they are given a strategy. If the test or
+// the command line sets parameters, give them to Config.Parameters too. Run does not shrink or save a failure.
 //
 // Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
 // there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.
@@ -98,7 +97,7 @@ func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
 	}, nil
 }
 
-// A Config describes one run of a scenario. To get the run that go test makes of a seed, set Mixed as well as Seed.
+// A Config describes one run of a scenario. With only a Seed, it is the run that go test makes of that seed.
 type Config struct {
 	Seed       uint64            // decides the faults and all random choices, unless other fields give them
 	Parameters map[string]string // values by name; parameters that are left out have their defaults
@@ -111,15 +110,16 @@ type Config struct {
 	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
 	EventLimit uint64            // the number of events after which the run fails; default 20 million
 
-	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
-	// [Setup.Faults]. The command and package simtest set it.
+	// Mixed has no effect.
+	//
+	// Deprecated: The default profile is always "mix". For another one, set the parameter "faults" or [Setup.Faults].
 	Mixed bool
 }
 
 func (c Config) inner() runner.Config {
 	return runner.Config{
 		Seed: c.Seed, Parameters: c.Parameters, Mistake: c.Mistake, Plan: c.Plan, Choices: c.Choices, Overrides: c.Overrides,
-		Source: c.Source, Record: c.Record, Guard: c.Guard, EventLimit: c.EventLimit, Mixed: c.Mixed,
+		Source: c.Source, Record: c.Record, Guard: c.Guard, EventLimit: c.EventLimit, Mixed: true,
 	}
 }
 

@@ -353,7 +353,7 @@ func TestSearchGoesOnFromTheEndOfAScript(t *testing.T) {
 		return setup
 	}
 	for seed := range uint64(30) {
-		r, err := scenarios.New("script", world).Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		r, err := scenarios.New("script", world).Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil || r.Verdict != checkers.Holds {
 			t.Fatal(seed, err, r.Violations)
 		}

@@ -40,7 +40,7 @@ func TestStylesFindTheirFlaws(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := scenarioOf(t, name)
 			for seed := range seeds {
-				if mustRun(t, s, scenarios.Config{Seed: seed, Mixed: true}).Verdict == checkers.Violated {
+				if mustRun(t, s, scenarios.Config{Seed: seed}).Verdict == checkers.Violated {
 					t.Logf("seed %d fails", seed)
 					return
 				}

@@ -25,7 +25,7 @@ func forgetfulWorld(w *sim.World) scenarios.Setup {
 func TestForgottenPromiseIsFound(t *testing.T) {
 	scenario := scenarios.New("forgetful", forgetfulWorld)
 	for seed := range uint64(1000) {
-		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -62,7 +62,7 @@ func TestUpgrade(t *testing.T) {
 func TestRollbackFails(t *testing.T) {
 	scenario := scenarios.New("rollback", upgradeWorld)
 	for seed := range uint64(100) {
-		r, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		r, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

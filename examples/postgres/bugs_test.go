@@ -26,7 +26,7 @@ func TestBugsAreFound(t *testing.T) {
 			t.Setenv("BUG", bug.name)
 			scenario := scenarios.New("shop", world)
 			for seed := range uint64(seeds) {
-				result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+				result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed})
 				if err != nil {
 					t.Fatal(err)
 				}

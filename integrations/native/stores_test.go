@@ -60,7 +60,7 @@ func TestStoresWithoutFsyncLoseWrites(t *testing.T) {
 
 func violatesLinearizability(t *testing.T, s *scenarios.Scenario) bool {
 	for seed := range uint64(50) {
-		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		r, err := s.Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -105,7 +105,7 @@ func expect(t *testing.T, text string, world simtest.World) {
 	const seeds = 100
 	scenario := scenarios.New("control", world)
 	for seed := range uint64(seeds) {
-		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -44,7 +44,7 @@ func Violated(t *testing.T, seeds uint64, world simtest.World, pattern string) {
 	t.Helper()
 	scenario, want := scenarios.New(t.Name(), world), regexp.MustCompile(pattern)
 	for seed := range seeds {
-		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed, Mixed: true})
+		result, err := scenario.Run(t.Context(), scenarios.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

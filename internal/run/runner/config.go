@@ -34,7 +34,7 @@ type Config struct {
 	Sweep int
 
 	// Mixed replaces the profile "swarm" by "mix" where it is only a default: of the parameter "faults", or of
-	// [Setup.Faults]. The command and package simtest set it.
+	// [Setup.Faults]. All public ways to run a scenario set it. Strategies and stored runs may leave it out.
 	Mixed bool
 
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
