@@ -6,7 +6,7 @@ import "fmt"
 type Decision struct {
 	Who   string // the participant: "node 2"
 	Slot  uint64 // the instance of consensus, from 1; 0 if there is only one
-	Value string
+	Value string // the value that it has learned
 }
 
 // Agreement checks the safety of consensus: in each slot only one value is

@@ -8,7 +8,7 @@ import (
 // A Saga is a transaction in several steps, each of which can be compensated
 // (Garcia-Molina and Salem, "Sagas", 1987).
 type Saga struct {
-	ID    string
+	ID    string   // the name by which records refer to it
 	Steps []string // the names of its steps, without duplicates
 }
 
@@ -16,8 +16,8 @@ type Saga struct {
 // record requests without effect, such as a duplicate, or a compensation that
 // found nothing to undo.
 type SagaRecord struct {
-	Saga, Step  string
-	Compensated bool // the compensation took effect, not the step
+	Saga, Step  string // the ID of the saga, and the name of its step
+	Compensated bool   // the compensation took effect, not the step
 }
 
 // AllOrCompensated checks that each saga ended with all steps done, or with no

@@ -10,13 +10,13 @@ import (
 // of a bank, or the free, reserved and sold items of a stock.
 type Reading struct {
 	When  string // the time and the reader: "at 3s, by client 2"
-	Parts []Part
+	Parts []Part // all places that hold some of the total
 }
 
 // A Part is one of the places that can hold an amount.
 type Part struct {
-	Name   string
-	Amount int64
+	Name   string // for messages: "alice"
+	Amount int64  // what it holds
 }
 
 // Conserved checks that the parts of each reading add up to the initial total.

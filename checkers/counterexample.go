@@ -13,7 +13,7 @@ import (
 
 // A Counterexample is operations that show a violation, usually few.
 type Counterexample struct {
-	Key string
+	Key string // the key that the operations are about, or ""
 	// Unexplained is the operation whose answer is impossible. For
 	// linearizability, the history up to its return is the shortest one that is
 	// not linearizable, unless a shorter one was too hard to decide. With a general

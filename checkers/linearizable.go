@@ -17,7 +17,7 @@ import (
 
 // A LinearizabilityResult is the result of [Linearizable].
 type LinearizabilityResult struct {
-	Verdict        Verdict
+	Verdict        Verdict         // holds if all keys are linearizable
 	Keys           int             // keys with at least one operation that may have taken effect
 	Undecided      []string        // if the verdict is unknown: the keys for which the budget ran out
 	Counterexample *Counterexample // if the verdict is violated

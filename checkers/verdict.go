@@ -12,9 +12,9 @@ const (
 
 // A Violation is a property that does not hold, as a checker found it.
 type Violation struct {
-	Checker string `json:"checker"`
+	Checker string `json:"checker"`        // what found it, such as "linearizability"
 	Kind    string `json:"kind,omitempty"` // which of the checker's properties, if it has several
-	Message string `json:"message"`
+	Message string `json:"message"`        // what is wrong
 	// About is the name of what the violation is about, such as a key or a saga, as
 	// log messages and operations mention it; "" if there is none.
 	About string `json:"-"`
@@ -33,7 +33,7 @@ func (v *Violation) SameKind(want *Violation) bool {
 }
 
 // Guarded reports whether the violation is that of a changed message, whose culprit only a guarded run names: see
-// [sim.Options.Guard].
+// [seedbed.example/sim.Options.Guard].
 func (v *Violation) Guarded() bool { return v.Checker == "aliasing" }
 
 // VerdictOf returns the verdict for a checker that always decides, violated if

@@ -12,8 +12,8 @@ import (
 
 // A Model is a sequential specification.
 type Model struct {
-	ID        string
-	Summary   string
+	ID        string          // its name, such as "register"
+	Summary   string          // one line that describes it
 	Porcupine porcupine.Model // partitions operations by key
 	functions []history.Function
 	validate  validateFunc

@@ -2,7 +2,7 @@ package network
 
 import "time"
 
-// A Network connects endpoints, which are numbered from 1. A test gets it from sim.World.Network. It is not safe for
+// A Network connects endpoints, which are numbered from 1. A test gets it from [seedbed.example/sim.World.Network]. It is not safe for
 // concurrent use.
 type Network struct{ model model }
 

@@ -38,7 +38,7 @@
 // # Scenarios for a command
 //
 // A test with go test needs no [Scenario]. A command of your own does: the scenario gives
-// the function a name, and can have parameters that flags set, such as [Int], [Duration]
-// and [OneOf]. [Scenario.Run] returns the [Result] for a [Config]. It may build the world
+// the function a name, and can have parameters that flags set, such as [Int], [Size]
+// and [Faults]. [Scenario.Run] returns the [Result] for a [Config]. It may build the world
 // several times to be sure of the verdict.
 package scenarios

@@ -25,7 +25,7 @@ type Scenario struct {
 	Parameters []Parameter       // the settings that a [Config] or a flag can change
 	Mistakes   []mistake.Mistake // the bugs that can be injected
 
-	// Build adds servers, and clients if it has its own, to an empty world.
+	// Build adds servers, and clients if it has its own, to an empty world. It is nil in the scenarios of package builtin.
 	Build func(w *sim.World, values Values, mistake string) Setup
 
 	inner *runner.Scenario // nil unless it is a result of New or Of

@@ -62,8 +62,9 @@
 //
 // A [choice.Source] makes every random decision of a run, such as which
 // messages are lost. The same source therefore gives the same run, event by
-// event, on every operating system, architecture and Go version. [World.Hash]
-// identifies the run.
+// event. For nodes that holds on every operating system, architecture and Go
+// version. Machines and programs need the same versions of Go and of their
+// modules. [World.Hash] identifies the run.
 //
 // # Time in handlers
 //

@@ -20,15 +20,22 @@ func (w *World) Counts() Counts { return w.engine().Counts() }
 func (w *World) DescribeWith(f func(v any) string) { record.Of(w.engine()).DescribeWith(f) }
 
 // A Hash is a hash of all events of a run, in order. Two runs with the same hash
-// did the same things at the same virtual times.
+// did the same things at the same virtual times. It is printed as 16 hexadecimal digits.
 type Hash = engine.Hash
 
-// Counts are statistics of a run. Its fields count the Events that were handled, and the
-// Messages that were sent, Dropped and Corrupted.
+// Counts are statistics of a run. It has these fields:
+//
+//   - Events uint64: messages delivered, timers fired and functions called by [World.At]
+//   - Messages uint64: messages sent
+//   - Dropped uint64: messages not delivered, for any reason
+//   - Corrupted uint64: messages damaged by the network, whether delivered or not
 type Counts = engine.Counts
 
-// A Trace is a record of all events of a run. Its field Events has them, and
-// its methods String, WriteText and WriteJSON print them.
+// A Trace is a record of all events of a run. Its methods String, WriteText and WriteJSON print them. It has these fields:
+//
+//   - Events []TraceEvent: all events
+//   - Statuses []Status: what the servers have said about their states
+//   - Settings: the Name, Value and Default of each setting of [Choose], as strings
 //
 // The times of events can be out of order: the engine runs each handler to its
 // end, even if that takes virtual time, before it handles the next event.
@@ -38,11 +45,25 @@ type Trace = engine.Trace
 //
 //	Status() string
 //
-// which returns one line of names and values, separated by commas.
+// which returns one line of names and values, separated by commas. A Status has these fields:
+//
+//   - Event uint64: the ID of the last event of the handler
+//   - Node NodeID: the server
+//   - Text string: the line
 type Status = engine.Status
 
-// A TraceEvent is an event of a run. Its fields are ID, Cause, At, Kind, Node, Peer,
-// Name, Detail, Effect and Marked, which are also those of a trace in JSON.
+// A TraceEvent is an event of a run. It has these fields, as an event of a trace in JSON does:
+//
+//   - ID uint64: 1 for the first event
+//   - Cause uint64: the ID of the event that caused this one, 0 if none
+//   - At time.Duration: the virtual time since the start of the run
+//   - Kind TraceEventKind: what happened
+//   - Node NodeID: the node where it happened, 0 for the cluster
+//   - Peer NodeID: the other end of a message
+//   - Name string: depending on Kind, the type of a message, a fault, a disk operation or a role
+//   - Detail string: a description for people
+//   - Effect string: what the network did to a message that was sent, such as "duplicated, delayed"
+//   - Marked bool: whether a violation is about the event
 type TraceEvent = engine.TraceEvent
 
 // A TraceEventKind is a kind of trace event.

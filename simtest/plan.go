@@ -16,12 +16,13 @@ import (
 // The plans are those of the profile "mix", which [Run] has by default. They shrink towards
 // fewer entries, and towards faults that affect fewer servers, begin earlier and end sooner.
 // Under [Rapid], the plan of a failure is then shrunk as with Run.
-// [faults.Inject] injects one. If there are kinds, a plan has [faults.React] only if "react" is
-// among them, and that strikes only with the others.
+// [seedbed.example/sim/faults.Inject] injects one, and its package declares the types Shape and Plan.
+// If there are kinds, a plan has faults that react to the run only if "react" is among them, and
+// those strike only with the other kinds.
 //
 // A plan keeps the limits of the shape if it is injected unchanged, and healed at the end of the span. Under Rapid, the
-// network of the check then keeps [faults.Shape.MaxDelay] for all messages; elsewhere only each single delay does.
-// Nothing carries out a [faults.Action] but the property itself, so a plan has those only if "action" is among the kinds.
+// network of the check then keeps Shape.MaxDelay for all messages; elsewhere only each single delay does.
+// Nothing carries out an action but the property itself, so a plan has actions only if "action" is among the kinds.
 func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 	stated := faults.Profile{}.Allowance(shape)
 	wantsActions := slices.Contains(kinds, "action")

@@ -34,24 +34,24 @@ type Property interface {
 
 // A Result is what [Check] found out.
 type Result struct {
-	Verdict    checkers.Verdict
+	Verdict    checkers.Verdict     // whether the property holds
 	Violations []checkers.Violation // the first of each kind; Counts says how many there are
 	Reason     string               // why the verdict is unknown
-	Keys       int
-	Counts     []Count
-	Latencies  []Latency
+	Keys       int                  // the number of independent objects in the history
+	Counts     []Count              // what the check has counted, such as the violations of each kind
+	Latencies  []Latency            // the times that the check has measured, if any
 }
 
 // A Count says how often something occurred, such as a kind of violation.
 type Count struct {
-	Name  string
-	Count int
+	Name  string // what occurred
+	Count int    // how often
 }
 
 // A Latency is the distribution of a time, such as that until an element of a set was stable.
 type Latency struct {
-	Name                       string
-	Min, Median, P95, P99, Max time.Duration
+	Name                       string        // what was measured
+	Min, Median, P95, P99, Max time.Duration // P95 and P99 are percentiles
 }
 
 // Check checks a history for a property. It returns an error if an operation is not one that the property is

@@ -23,7 +23,7 @@ type (
 		Topic    string
 		Record
 	}
-	// Stored is the answer: the broker has all records of the producer up to this one.
+	// Stored answers a [Produce]: the broker has all records of the producer up to this one.
 	Stored struct{ Sequence uint64 }
 )
 

@@ -8,6 +8,7 @@ import (
 // A Compaction is a policy that decides which tables are merged, and when.
 type Compaction uint8
 
+// The policies of compaction.
 const (
 	// Levelled gives each level one sorted run, [Options.Fanout] times as large as that above.
 	Levelled Compaction = iota

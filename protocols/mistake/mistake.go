@@ -15,7 +15,7 @@ type Setting struct {
 	Value     string `json:"value"`
 }
 
-// A Bug is a [Mistake], with the function that plants it in the rules.
+// A Bug is a [Mistake], with the function that plants it in the rules. Its other fields are those of a Mistake.
 type Bug[Rules any] struct {
 	ID, Summary, Source string
 	FoundBy             []string

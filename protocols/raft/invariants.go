@@ -10,7 +10,7 @@ import (
 // takes constant time: an entry has a digest of the log up to it, so two logs are
 // equal up to an index if their digests are.
 //
-// To limit memory, it keeps only the last [window] indices and does not check
+// To limit memory, it keeps only the last 16,384 indices and does not check
 // earlier ones.
 type Invariants struct {
 	report    func(property, message string)

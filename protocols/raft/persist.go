@@ -6,8 +6,8 @@ import (
 	"seedbed.example/sim"
 )
 
-// An Entry is one entry of the log (§5.3). Its Kind is one of the constants
-// below.
+// An Entry is one entry of the log (§5.3), with the fields of [replog.Entry].
+// The values of its Kind are private to this package.
 type Entry = replog.Entry
 
 // Kinds of entries.

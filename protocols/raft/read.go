@@ -6,6 +6,7 @@ import "seedbed.example/sim"
 // been deposed (dissertation 6.4).
 type ReadMode uint8
 
+// The ways to confirm a read.
 const (
 	ReadIndex ReadMode = iota // by a round of heartbeats that starts after the read arrived
 	ReadLease                 // by a lease: no other leader can have been elected yet

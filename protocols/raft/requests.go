@@ -46,6 +46,7 @@ type (
 // A Status is the outcome of a client's request.
 type Status uint8
 
+// The outcomes of a request.
 const (
 	OK             Status = iota
 	NotLeader             // try another server; the request may still take effect

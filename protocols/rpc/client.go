@@ -16,6 +16,7 @@ var ErrUnknown = errors.New("no answer in time: the outcome is unknown")
 // A ReplyKind says what a client does after a reply.
 type ReplyKind uint8
 
+// The kinds of reply.
 const (
 	Answered    ReplyKind = iota // return the reply
 	WrongServer                  // try another server

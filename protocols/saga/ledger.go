@@ -26,7 +26,7 @@ type Entry struct {
 	Dirty  bool   `json:"dirty,omitempty"` // the amount was moved without a semantic lock
 }
 
-// A Stage is the state of a step.
+// A Stage is the state of a step: "held", "confirmed", "undone", "refused", or "" before it is requested.
 type Stage string
 
 // Stages of a step.

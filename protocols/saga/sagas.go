@@ -23,7 +23,7 @@ type Saga struct {
 	Step  int   `json:"step"` // index in [Services]
 }
 
-// A Phase is a phase of a saga.
+// A Phase is a phase of a saga, such as "doing" or "undoing". [Saga.Status] says what it means for the order.
 type Phase string
 
 // Phases of a saga. After doing follow confirming and completed if all steps
@@ -87,7 +87,7 @@ func (s *Sagas) All() []*Saga { return s.all }
 // find returns the saga of an order, or nil.
 func (s *Sagas) find(id string) *Saga { return s.byID[id] }
 
-// Left returns the number of sagas from the first on that has not ended.
+// Left returns how many sagas are left: the first that has not ended, and all after it.
 func (s *Sagas) Left() int {
 	s.unfinished()
 	return len(s.all) - s.ended

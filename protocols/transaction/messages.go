@@ -93,7 +93,7 @@ type (
 		ID     ID
 		Ballot uint64
 	}
-	// Phase1b says that it does, and which votes it has accepted before.
+	// Phase1b says that the acceptor takes part in the ballot, and which votes it has accepted before.
 	Phase1b struct {
 		ID       ID
 		Ballot   uint64
@@ -106,7 +106,7 @@ type (
 		Leader sim.NodeID
 		Votes  []Vote
 	}
-	// Phase2b tells the leader that the acceptor has accepted them.
+	// Phase2b tells the leader that the acceptor has accepted the votes of a [Phase2a].
 	Phase2b struct {
 		ID     ID
 		Ballot uint64

@@ -14,5 +14,5 @@ func All() []*scenarios.Scenario {
 	return all
 }
 
-// Raft returns the scenario of Raft.
+// Raft returns the scenario of a replicated key-value store on Raft.
 func Raft() *scenarios.Scenario { return scenarios.Of(bundled.Raft()) }

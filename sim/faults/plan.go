@@ -6,9 +6,10 @@ import (
 	"seedbed.example/internal/run/faults"
 )
 
-// A Plan is a schedule of faults.
+// A Plan is a schedule of faults: a slice of [Entry].
 //
-// Its method Check says whether it fits a [Shape], and WriteJSON writes it.
+// Its method Check says whether it fits a [Shape], Sort orders its entries by time, and WriteJSON writes it as [ReadPlan]
+// reads it.
 type Plan = faults.Plan
 
 // A Fault is what happens: one of the types of this package, such as [Crash]
@@ -20,7 +21,10 @@ type Fault = faults.Fault
 // A Duration is a [time.Duration] that is written as text in JSON: "1.5s".
 type Duration = faults.Duration
 
-// Kinds returns all kinds of fault.
+// Kinds returns all kinds of fault. A few, such as "react", are only drawn by the search, and have no type in this package.
+//
+// The Parameters of a kind are the fields of its type. Each has the strings ID, which is its name in plan files, Summary,
+// and Range, which says in words what values are allowed.
 func Kinds() []Kind { return faults.Kinds() }
 
 // KindsExcept returns the IDs of all kinds but these, for a [Shape] with only a few. It leaves out "react", which

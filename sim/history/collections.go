@@ -34,7 +34,7 @@ func ParseElements(text string) ([]string, error) {
 
 // An Account is an account of a bank as a read has found it.
 type Account struct {
-	Name    string
+	Name    string // as in [Input.From] and [Input.To]
 	Balance string // in decimal; anything else, such as nil, is a wrong answer
 }
 
@@ -65,9 +65,9 @@ func ParseAccounts(text string) ([]Account, error) {
 
 // A Record is a value in the log named Key, such as a partition of a Kafka topic.
 type Record struct {
-	Key    string
-	Value  string
-	Offset int64 // negative if it is not known
+	Key    string // the name of the log
+	Value  string // what was sent or polled
+	Offset int64  // negative if it is not known
 
 	// NextPoll marks the first record of a further poll in the same transaction. The server may have moved a
 	// subscriber in all its logs before that poll. A client that is told about rebalances uses Rebalanced instead.

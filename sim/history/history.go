@@ -27,10 +27,10 @@ type History struct {
 
 // An Operation is a request of a client and its outcome.
 type Operation struct {
-	Client  int
-	Input   any // the request, usually an [Input]; it must not contain pointers
-	Output  any // the answer, usually an [Output]; nil unless the outcome is OK, except for [Records]
-	Outcome Outcome
+	Client  int           // the number of the client that called it
+	Input   any           // the request, usually an [Input]; it must not contain pointers
+	Output  any           // the answer, usually an [Output]; nil unless the outcome is OK, except for [Records]
+	Outcome Outcome       // whether it took effect
 	Call    time.Duration // virtual time of the call
 	Return  time.Duration // virtual time at which the client got the answer, or timed out
 

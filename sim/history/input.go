@@ -7,14 +7,14 @@ import (
 // An Input is a request to the key-value pair, list, consensus, queue, counter,
 // bank, lock, set or database named Key. For a single object, Key may be "".
 type Input struct {
-	F Function
+	F Function // the type of the operation
 
 	// Final marks an operation that looks at the outcome of a test, after the system has had time to recover.
 	// A final Read must have all updates, even if the system is only eventually consistent. After a final
 	// Assign, the client polls each log from its first record.
 	Final bool
 
-	Key      string
+	Key      string // the name of the object
 	Value    string // value to write, append, propose or enqueue; new value of a CAS; owner of a lock; steps of a Txn
 	Old      string // value that a CAS expects
 	From, To string // accounts: a transfer moves money from From to To, a deposit adds it to To

@@ -10,9 +10,9 @@ import (
 // A Step is one read, write or append of a transaction.
 type Step struct {
 	F     Function // Read, Write or Append
-	Key   string
-	Value string // value written, appended or read; a list is read as [List] formats it
-	Found bool   // for a Read that was answered: whether there was a value
+	Key   string   // the name of a register or a list
+	Value string   // value written, appended or read; a list is read as [List] formats it
+	Found bool     // for a Read that was answered: whether there was a value
 }
 
 // stepNames are the functions of steps, as they begin in the text of a transaction.

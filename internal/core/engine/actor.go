@@ -296,8 +296,8 @@ func (w *World) Clock(node int) (time.Time, time.Duration) {
 	return a.Clock.Wall(a.LocalNow()), a.Clock.Monotonic(a.LocalNow())
 }
 
-// Servers returns the addresses of all nodes that were added by [World.AddNode] and
-// [World.Serve], in this order.
+// Servers returns the addresses of all actors that are no clients, in the order in which
+// they were added.
 func (w *World) Servers() []NodeID {
 	var servers []NodeID
 	for _, a := range w.Actors() {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/run/faults"
 )
 
@@ -19,6 +20,14 @@ const faultTypesFile = "sim/faults/types.go"
 
 // ofTheSearch are the kinds of fault that nobody writes into a plan.
 var ofTheSearch = []string{"react", "hold", "outage", "cue", "steady", "longvalues"}
+
+// publicLinks adapts the links of a comment to that file, which does not import the packages that they name. The field of an
+// alias can have no link at all.
+var publicLinks = strings.NewReplacer(
+	"[clock.", "["+module.Path+"/clock.",
+	"[storage.", "["+module.Path+"/storage.",
+	"[Shape.With]", "Shape.With",
+)
 
 // faultTypes returns the text of that file.
 func (s *source) faultTypes() (string, error) {
@@ -37,7 +46,7 @@ func (s *source) faultTypes() (string, error) {
 	for _, name := range names {
 		fields := s.fieldLines(inner.Types, name)
 		text.WriteString("\n")
-		for line := range strings.Lines(comments[name] + "\n" + fields) {
+		for line := range strings.Lines(publicLinks.Replace(comments[name] + "\n" + fields)) {
 			text.WriteString("// " + line)
 		}
 		fmt.Fprintf(&text, "type %s = faults.%[1]s\n", name)

@@ -59,12 +59,12 @@ type Shape struct {
 	// Machines means that the world has machines.
 	Machines bool
 
-	// Limits for faults that overlap, for systems that promise nothing beyond them. The
-	// default of MaxDown, MaxOffset and MaxDelay is no limit.
-	MaxDown   int           // servers that may be down, paused or partitioned from the others
+	// Limits for faults that overlap, for systems that promise nothing beyond them.
+
+	MaxDown   int           // servers that may be down, paused or partitioned from the others at once; 0 is no limit
 	MaxDrift  int           // drift of clocks, fast or slow, in parts per million; default 100,000
-	MaxOffset time.Duration // error of wall clocks
-	MaxDelay  time.Duration // of one delay, stall of a connection or pause of a client
+	MaxOffset time.Duration // the largest error of a wall clock; 0 is no limit
+	MaxDelay  time.Duration // the longest delay, stall of a connection or pause of a client; 0 is no limit
 }
 
 // A generator draws entries of one kind.

@@ -93,7 +93,7 @@ type (
 	}
 	// Read asks for the value of a key.
 	Read struct{ Input history.Input }
-	// Reply answers both.
+	// Reply answers a [Command] or a [Read].
 	Reply struct {
 		Status  Status
 		Primary sim.NodeID // with NotPrimary: the primary, as far as the replica knows
