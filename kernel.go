@@ -2,13 +2,19 @@
 // with package [seedbed.example/simtest].
 package seedbed
 
-import "embed"
+import (
+	"embed"
 
-// Kernel has the source files of the simulated Linux and of the packages that it imports, without their tests. Seedbed
+	"seedbed.example/internal/base/module"
+)
+
+// kernel has the source files of the simulated Linux and of the packages that it imports, without their tests. Seedbed
 // copies them into the standard library of a simulated test. They are here because a package can embed only the files
 // below its own directory.
 //
 //go:embed internal/realcode/linux/*[^t].go internal/realcode/linux/*[^s]t.go internal/realcode/subnet/subnet.go
 //go:embed internal/core/simdisk/*[^t].go storage/*[^t].go sim/choice/*[^t].go sim/choice/*[^s]t.go
 //go:embed internal/realcode/tcp/*[^t].go internal/realcode/tcp/*[^s]t.go internal/realcode/tcp/*[^e]st.go
-var Kernel embed.FS
+var kernel embed.FS
+
+func init() { module.Kernel = kernel }

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	seedbed "seedbed.example"
+	_ "seedbed.example"
+	"seedbed.example/internal/base/module"
 )
 
 func TestKernelHasAllThatTheSimulatedLinuxImports(t *testing.T) {
@@ -21,7 +22,7 @@ func TestKernelHasAllThatTheSimulatedLinuxImports(t *testing.T) {
 		tests := slices.Concat(p.TestGoFiles, p.XTestGoFiles)
 		for _, name := range slices.Concat(p.GoFiles, tests) {
 			file := path.Join(dirs[0], name)
-			_, err := fs.Stat(seedbed.Kernel, file)
+			_, err := fs.Stat(module.Kernel, file)
 			if embedded := err == nil; embedded == slices.Contains(tests, name) {
 				t.Errorf("%s: embedded is %t", file, embedded)
 			}

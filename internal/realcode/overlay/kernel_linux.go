@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"strings"
 
-	seedbed "seedbed.example"
+	_ "seedbed.example" // which sets module.Kernel
 	"seedbed.example/internal/base/module"
 )
 
@@ -14,11 +14,11 @@ import (
 // their module need not require Seedbed.
 func addKernel(files map[string]string) error {
 	const place = "internal/seedbed/"
-	return fs.WalkDir(seedbed.Kernel, ".", func(path string, entry fs.DirEntry, err error) error {
+	return fs.WalkDir(module.Kernel, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		text, err := seedbed.Kernel.ReadFile(path)
+		text, err := fs.ReadFile(module.Kernel, path)
 		files[place+path] = strings.ReplaceAll(string(text), `"`+module.Path+"/", `"`+place)
 		return err
 	})
