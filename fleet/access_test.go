@@ -44,7 +44,7 @@ func serveWith(t *testing.T, options *server.Options) int {
 
 func mustConnect(t *testing.T, address string) {
 	t.Helper()
-	fleet, err := Connect(t.Context(), address)
+	fleet, err := connectFleet(t.Context(), address)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func mustConnect(t *testing.T, address string) {
 // mustRefuse checks that an address does not work, and that the error doesn't tell the secret.
 func mustRefuse(t *testing.T, address, secret string) {
 	t.Helper()
-	fleet, err := Connect(t.Context(), address)
+	fleet, err := connectFleet(t.Context(), address)
 	if err == nil {
 		fleet.Close()
 		t.Fatalf("%s: connected", address)

@@ -17,7 +17,7 @@ import (
 	"seedbed.example/internal/search/explore"
 )
 
-func init() { explore.ConnectFleet, explore.HasFleet = Connect, true }
+func init() { explore.ConnectFleet, explore.HasFleet = connectFleet, true }
 
 // A client is a connection to the server of a fleet.
 type client struct {
@@ -34,14 +34,14 @@ type client struct {
 	abandonAfter time.Duration // how long a hunt whose workers have ended waits for another one
 }
 
-// Connect connects to a server. An address is that of a NATS server with JetStream, such as nats://host:4222, or "embedded",
+// connectFleet connects to a server. An address is that of a NATS server with JetStream, such as nats://host:4222, or "embedded",
 // which starts one in this program: "embedded://HOST:PORT" says where it listens. The query of an address can have
 //
 //	creds=FILE           a file with credentials
 //	ca=FILE              the certificates that sign that of the server
 //	cert=FILE&key=FILE   the certificate of this client
 //	replicas=N           copies of each stream, in a cluster of servers
-func Connect(ctx context.Context, address string) (explore.Fleet, error) {
+func connectFleet(ctx context.Context, address string) (explore.Fleet, error) {
 	c := &client{address: address, replicas: 1, stop: func() {}, abandonAfter: 3 * lease}
 	if address == "embedded" || strings.HasPrefix(address, "embedded://") {
 		if err := c.embed(strings.TrimPrefix(strings.TrimPrefix(address, "embedded"), "://")); err != nil {

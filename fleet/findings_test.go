@@ -88,7 +88,7 @@ func stallAt(t *testing.T, text string, port int) int {
 
 func clientOf(t *testing.T, port int) *client {
 	t.Helper()
-	fleet, err := Connect(t.Context(), fmt.Sprint("nats://127.0.0.1:", port))
+	fleet, err := connectFleet(t.Context(), fmt.Sprint("nats://127.0.0.1:", port))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -68,7 +68,7 @@ func work(address string) {
 // connect connects to a server that may just be starting.
 func connect(ctx context.Context, address string) (explore.Fleet, error) {
 	for {
-		fleet, err := Connect(ctx, "nats://"+address)
+		fleet, err := connectFleet(ctx, "nats://"+address)
 		if err == nil || !errors.Is(err, nats.ErrNoServers) {
 			return fleet, err
 		}
@@ -96,7 +96,7 @@ func kill(c *exec.Cmd) {
 func embedded(t testing.TB) explore.Fleet {
 	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	fleet, err := Connect(t.Context(), "embedded://127.0.0.1:0")
+	fleet, err := connectFleet(t.Context(), "embedded://127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}

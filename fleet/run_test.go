@@ -42,7 +42,7 @@ func workerFor(h explore.Hunt) *explore.Worker {
 
 func dialed(t *testing.T, address string) *client {
 	t.Helper()
-	fleet, err := Connect(t.Context(), address)
+	fleet, err := connectFleet(t.Context(), address)
 	if err != nil {
 		t.Fatal(err)
 	}

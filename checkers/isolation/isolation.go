@@ -67,7 +67,7 @@ func JudgeContext(ctx context.Context, h *history.History, o Options) (*Result, 
 
 // judge is [JudgeContext]. If all is true, it examines all levels, whichever is wanted.
 func judge(ctx context.Context, h *history.History, o Options, all bool) (*Result, error) {
-	h.NoteCheck(checklog.Check{Name: "isolation"})
+	checklog.Of(h).NoteCheck(checklog.Check{Name: "isolation"})
 	r := &Result{named: slices.DeleteFunc(AllLevels(), func(l Level) bool { return l.tier() > o.Want.tier() })}
 	r.verdicts = every(checkers.Holds)
 	model, _ := models.Find("transactions")

@@ -58,7 +58,7 @@ type Latency struct {
 // about. The verdict is unknown if the history does not test the property, or if ctx ends before a violation
 // is found.
 func Check(ctx context.Context, h *history.History, p Property) (Result, error) {
-	h.NoteCheck(checklog.Check{Name: p.Checker()})
+	checklog.Of(h).NoteCheck(checklog.Check{Name: p.Checker()})
 	c := &check{ctx: ctx, checker: p.Checker()}
 	keys := c.partition(h, p.functions())
 	for _, operations := range each(c, keys) {

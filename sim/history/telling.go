@@ -8,11 +8,18 @@ import (
 	"seedbed.example/internal/core/checklog"
 )
 
-// SetChecks says where checks are noted from now on. With nil they are not.
-func (h *History) SetChecks(checks *checklog.Log) { h.checks = checks }
+// checked adds to a history the methods that are not for users.
+type checked struct{ *History }
 
-// NoteCheck says that a check has examined the history as it is now, so that its run needs evidence from that.
-func (h *History) NoteCheck(c checklog.Check) {
+func init() {
+	checklog.Of = func(h any) checklog.History { return checked{h.(*History)} }
+}
+
+// SetChecks implements [checklog.History].
+func (h checked) SetChecks(checks *checklog.Log) { h.checks = checks }
+
+// NoteCheck implements [checklog.History].
+func (h checked) NoteCheck(c checklog.Check) {
 	if h.checks == nil {
 		return
 	}
@@ -21,8 +28,8 @@ func (h *History) NoteCheck(c checklog.Check) {
 	h.checks.Add(c)
 }
 
-// NoteWindows is NoteCheck for objectives.
-func (h *History) NoteWindows(windows []checklog.Window) {
+// NoteWindows implements [checklog.History].
+func (h checked) NoteWindows(windows []checklog.Window) {
 	if h.checks == nil {
 		return
 	}
@@ -32,10 +39,8 @@ func (h *History) NoteWindows(windows []checklog.Window) {
 	h.checks.SetWindows(windows)
 }
 
-// Telling yields the index of each operation whose answer shows the effect of another one. A system that does nothing at
-// all can give every other answer, so these are what a check of the history rests on. Preloaded says that objects may have
-// values before any operation writes them.
-func (h *History) Telling(preloaded bool) iter.Seq[int] {
+// Telling implements [checklog.History].
+func (h checked) Telling(preloaded bool) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		u := h.updates()
 		operations := h.Operations()
@@ -47,8 +52,8 @@ func (h *History) Telling(preloaded bool) iter.Seq[int] {
 	}
 }
 
-// Updates reports whether an operation has tried to change an object, and whether one has succeeded.
-func (h *History) Updates() (tried, succeeded bool) {
+// Updates implements [checklog.History].
+func (h checked) Updates() (tried, succeeded bool) {
 	u := h.updates()
 	return u.tried, u.succeeded != never
 }

@@ -41,7 +41,7 @@ func TestOnlyAnAnswerThatShowsAnUpdateIsTelling(t *testing.T) {
 		}
 		h.Return(h.Invoke(1, 0, c.update), 1, c.outcome, answer)
 		h.Return(h.Invoke(2, 2, c.query), 3, OK, c.answer)
-		got := slices.Collect(h.Telling(false))
+		got := slices.Collect(checked{&h}.Telling(false))
 		if slices.Contains(got, 1) != c.want || slices.Contains(got, 0) {
 			t.Errorf("%s: the telling operations are %v", name, got)
 		}

@@ -210,8 +210,8 @@ func (w *World) deliver(ref uint32) {
 
 	a.begin(kind.Name)
 	readable := true
-	if w.Translate != nil {
-		message, readable = w.Translate(p)
+	if w.translate != nil {
+		message, readable = w.translate(p)
 	}
 	switch {
 	case !readable:
@@ -227,3 +227,10 @@ func (w *World) deliver(ref uint32) {
 	}
 	a.end()
 }
+
+// TranslateWith sets the function that returns the message of a packet as its receiver gets it, or false if the receiver
+// ignores it. It is called at the beginning of the receiver's handler.
+func (w *World) TranslateWith(f func(*Packet) (Message, bool)) { w.translate = f }
+
+// Translates reports whether [World.TranslateWith] has set a function.
+func (w *World) Translates() bool { return w.translate != nil }

@@ -52,9 +52,7 @@ type World struct {
 	kinds   kinds // of the messages so far
 	current current
 
-	// Translate, unless it is nil, returns the message of a packet as its receiver gets it, or false if that ignores it.
-	// It is called at the beginning of the receiver's handler.
-	Translate func(*Packet) (Message, bool)
+	translate func(*Packet) (Message, bool) // see [World.TranslateWith]; an exported field would show in the face
 
 	// What the run leaves behind.
 	hash       Hash

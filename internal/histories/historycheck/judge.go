@@ -12,6 +12,7 @@ import (
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/checkers/workload"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/checklog"
 	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/sim/history"
 )
@@ -110,12 +111,12 @@ func (q *Question) needsADelivery() bool {
 
 // nothingWritten reports whether a history can't be told from that of a system which refuses every update.
 func nothingWritten(h *history.History) bool {
-	tried, succeeded := h.Updates()
+	tried, succeeded := checklog.Of(h).Updates()
 	return tried && !succeeded && !showsAnUpdate(h)
 }
 
 func showsAnUpdate(h *history.History) bool {
-	for range h.Telling(false) {
+	for range checklog.Of(h).Telling(false) {
 		return true
 	}
 	return false
@@ -126,7 +127,7 @@ func showsAnUpdate(h *history.History) bool {
 func (q *Question) restsOnEmptyReads(h *history.History) bool {
 	switch q.Property.(type) {
 	case workload.Counter, workload.Set:
-		tried, _ := h.Updates() // without any, Jepsen too accepts an empty one
+		tried, _ := checklog.Of(h).Updates() // without any, Jepsen too accepts an empty one
 		return tried && !showsAnUpdate(q.Prepared(h))
 	default:
 		return q.Property == nil && q.Model.ID == "bank" && !showsAnUpdate(q.Prepared(h))

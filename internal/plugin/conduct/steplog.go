@@ -264,7 +264,7 @@ func (l *Log) reach(phase steplist.Phase) {
 // takenByPlan returns the step of the list that an upgrade has just taken, or nil. An upgrade stays in the plan, and kills
 // and restarts its nodes at its own times. Later steps name that restart as the sender of their messages.
 func (l *Log) takenByPlan(s steplist.Step) *steplist.Step {
-	hasVersions := l.world.Translate != nil
+	hasVersions := l.world.Translates()
 	if !hasVersions || l.conductor == nil || s.Do != steplist.Kill && s.Do != steplist.Restart {
 		return nil
 	}

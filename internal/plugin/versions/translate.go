@@ -10,7 +10,7 @@ import (
 	"seedbed.example/internal/core/engine"
 )
 
-// translate is [engine.World.Translate]. It waits for the delivery, since the receiver may get another version until then.
+// translate is for [engine.World.TranslateWith]. It waits for the delivery, since the receiver may get another version until then.
 func (t *table) translate(p *engine.Packet) (m engine.Message, readable bool) {
 	sender, receiver := t.server(p.From), t.server(p.To)
 	writers, readers := sender.nodes, receiver.nodes

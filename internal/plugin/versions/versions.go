@@ -73,7 +73,7 @@ func AddNodes(w *engine.World, id engine.NodeID, versions []Version) {
 		record.Of(w).Facts.Add(w.Cause(), newVersion(s.next))
 		return NewNode(w, id, s.next)
 	}
-	w.Translate = t.translate
+	w.TranslateWith(t.translate)
 }
 
 // Count returns the number of versions of a server, or 0 if it can't be upgraded.

@@ -25,7 +25,7 @@ type Examination struct {
 
 func examine(w *engine.World) {
 	x := &Examination{world: w}
-	w.History().SetChecks(&x.history)
+	checklog.Of(w.History()).SetChecks(&x.history)
 	w.Attach(x)
 	w.Observe(engine.Booted|engine.Created|engine.Died|engine.Faulted|engine.Closing, x)
 	x.stopAnswers = w.Observe(engine.Sent, x)
@@ -56,7 +56,7 @@ func (x *Examination) Observe(e engine.Event) {
 			x.Omit("that a crash loses the memory of " + a.Name + ", whose function returns the same node at each start")
 		}
 	case engine.Closing:
-		x.world.History().SetChecks(nil)
+		checklog.Of(x.world.History()).SetChecks(nil)
 	}
 }
 
@@ -194,7 +194,7 @@ func (x *Examination) addAnswers(all *evidence.Evidence) {
 	}
 	reads := evidence.Item{Check: check.Name, What: evidence.Reads}
 	others := evidence.Item{Check: check.Name, What: evidence.Answers}
-	for i := range x.world.History().Telling(check.Preloaded) {
+	for i := range checklog.Of(x.world.History()).Telling(check.Preloaded) {
 		op := &x.world.History().Operations()[i]
 		in, isInput := op.Input.(history.Input)
 		switch {

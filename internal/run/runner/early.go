@@ -3,6 +3,7 @@ package runner
 import (
 	"time"
 
+	"seedbed.example/internal/core/checklog"
 	"seedbed.example/sim/history"
 )
 
@@ -44,7 +45,7 @@ func (r *run) lookUntil(end time.Duration) {
 		}
 		// A look is no evidence for a run that holds, so it gets a history that tells the world nothing.
 		prefix := *w.History()
-		prefix.SetChecks(nil)
+		checklog.Of(&prefix).SetChecks(nil)
 		for _, wrong := range r.early {
 			w.CatchPanic("the check", func() { r.doomed = r.doomed || wrong(&prefix) })
 		}
