@@ -20,7 +20,7 @@ func Main(known ...*scenarios.Scenario) {
 	}()
 	var inner []*runner.Scenario
 	for _, s := range known {
-		inner = append(inner, s.Inner())
+		inner = append(inner, runner.Unwrap(s))
 	}
 	os.Exit(execute(ctx, inner, os.Args[1:], os.Stdout, os.Stderr))
 }

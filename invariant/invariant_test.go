@@ -99,7 +99,7 @@ func TestFailureOfASeedIsThatOfItsPlan(t *testing.T) {
 }
 
 func TestSecondNodesLeaveHooksAndVariablesAlone(t *testing.T) {
-	s := scenarios.New("toy", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		starts, latest := 0, make(map[sim.NodeID]*server)
 		log := scenarios.NewReplicas(w, "the starts")
 		hook := func(s *server) {
@@ -117,7 +117,7 @@ func TestSecondNodesLeaveHooksAndVariablesAlone(t *testing.T) {
 			return checkers.Holds, nil
 		}
 		return setup
-	}).Inner()
+	}))
 	r := run(t, s, noFaults)
 	mustHold(t, r)
 	if examined(r, evidence.CrashedCopies) < 10 {
@@ -126,19 +126,19 @@ func TestSecondNodesLeaveHooksAndVariablesAlone(t *testing.T) {
 }
 
 func TestHooksDontHideTheViolation(t *testing.T) {
-	s := scenarios.New("toy", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		log := scenarios.NewReplicas(w, "the starts")
 		hook := func(s *server) {
 			log.Applied(w.Name(s.env.ID()), 1, fmt.Sprint(w.Now()))
 			w.Always("a server starts only at the beginning", w.Now() < time.Millisecond)
 		}
 		return toyWorld(w, bug{noSync: true, onStart: hook}, durable)
-	}).Inner()
+	}))
 	mustViolate(t, run(t, s, noFaults), "if it lost power now")
 }
 
 func TestWhatCantBeStartedSafelyIsSaid(t *testing.T) {
-	inVariable := scenarios.New("toy", func(w *sim.World) scenarios.Setup {
+	inVariable := runner.Unwrap(scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		previous := make(map[sim.NodeID]*server)
 		inherit := func(s *server) {
 			if previous[s.env.ID()] != nil {
@@ -147,12 +147,12 @@ func TestWhatCantBeStartedSafelyIsSaid(t *testing.T) {
 			previous[s.env.ID()] = s
 		}
 		return toyWorld(w, bug{noWrite: true, onStart: inherit}, durable)
-	}).Inner()
-	running := scenarios.New("toy", func(w *sim.World) scenarios.Setup {
+	}))
+	running := runner.Unwrap(scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		setup := toyWorld(w, bug{noSync: true}, durable)
 		w.RunFor(time.Millisecond)
 		return setup
-	}).Inner()
+	}))
 	for words, s := range map[string]*runner.Scenario{
 		"gets state from variables of the test": inVariable,
 		"also runs it":                          running,

@@ -34,7 +34,7 @@ func TestMajorityDuringAChangeOfMembers(t *testing.T) {
 				w.Go("client", func(p *sim.Process) { _, _ = p.Call(1, raise{}, time.Second) })
 				return scenarios.Setup{}
 			})
-			r := run(t, s.Inner(), noFaults)
+			r := run(t, runner.Unwrap(s), noFaults)
 			if c.words == "" {
 				mustHold(t, r)
 			} else {
@@ -65,7 +65,7 @@ func upgrading(t *testing.T, flaw bug, declare declaration, peers []sim.NodeID, 
 		return scenarios.Setup{}
 	})
 	upgrade := faults.Upgrade{Nodes: upgraded, Version: 1, Every: faults.Duration(100 * time.Millisecond), Grace: 1}
-	return run(t, s.Inner(), runner.Config{Plan: faults.Plan{{At: time.Millisecond, Fault: upgrade}}})
+	return run(t, runner.Unwrap(s), runner.Config{Plan: faults.Plan{{At: time.Millisecond, Fault: upgrade}}})
 }
 
 func TestSecondNodeHasTheVersionOfItsServer(t *testing.T) {

@@ -132,13 +132,13 @@ func toyWorld(w *sim.World, b bug, declare declaration) scenarios.Setup {
 }
 
 func toy(b bug, declare declaration, changes ...func(*scenarios.Setup)) *runner.Scenario {
-	return scenarios.New("toy", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("toy", func(w *sim.World) scenarios.Setup {
 		setup := toyWorld(w, b, declare)
 		for _, change := range changes {
 			change(&setup)
 		}
 		return setup
-	}).Inner()
+	}))
 }
 
 func durable(_ *sim.World, g *invariant.Group[*server]) {

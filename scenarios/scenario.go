@@ -2,12 +2,12 @@ package scenarios
 
 import (
 	"context"
-	"seedbed.example/protocols/mistake"
 	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/models"
+	"seedbed.example/protocols/mistake"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/sim/faults"
@@ -28,28 +28,33 @@ type Scenario struct {
 	// Build adds servers, and clients if it has its own, to an empty world. It is nil in the scenarios of package builtin.
 	Build func(w *sim.World, values Values, mistake string) Setup
 
-	inner *runner.Scenario // nil unless it is a result of New or Of
+	inner *runner.Scenario // nil unless it is a result of New or wrap
 }
 
 // New returns a scenario that runs world, the same function that simtest.Run takes.
 // It has the parameters of every workload.
 func New(id string, world func(w *sim.World) Setup) *Scenario {
-	s := Of(runner.New(id, nil))
+	s := wrap(runner.New(id, nil))
 	s.Build = func(w *sim.World, _ Values, _ string) Setup { return world(w) }
 	return s
 }
 
-// Of and [Scenario.Inner] convert between a Scenario and the type that Seedbed's commands
-// use for it. A test needs neither.
-func Of(s *runner.Scenario) *Scenario {
+// Seedbed's other packages convert scenarios through these variables.
+func init() {
+	runner.Unwrap = func(public any) *runner.Scenario { return public.(*Scenario).unwrap() }
+	runner.Wrap = func(s *runner.Scenario) any { return wrap(s) }
+}
+
+// wrap returns the public form of a scenario.
+func wrap(s *runner.Scenario) *Scenario {
 	return &Scenario{
 		ID: s.ID, Summary: s.Summary, Model: s.Model, Checkers: s.Checkers, Parameters: s.Parameters, Mistakes: s.Mistakes,
 		inner: s,
 	}
 }
 
-// Inner is the inverse of [Of].
-func (s *Scenario) Inner() *runner.Scenario {
+// unwrap is the inverse of wrap. Its result has the present fields of s, which a user may have changed.
+func (s *Scenario) unwrap() *runner.Scenario {
 	var inner runner.Scenario
 	if s.inner != nil {
 		inner = *s.inner
@@ -66,12 +71,12 @@ func (s *Scenario) Inner() *runner.Scenario {
 
 // Check returns an error if the run that config describes is impossible: because of
 // an unknown name, a value out of range, or a plan that does not fit.
-func (s *Scenario) Check(config Config) error { return s.Inner().Check(config.inner()) }
+func (s *Scenario) Check(config Config) error { return s.unwrap().Check(config.inner()) }
 
 // Shape returns what is known about the servers of a run before it begins. Ok is false if
 // their number is known only after Build.
 func (s *Scenario) Shape(config Config) (shape faults.Shape, ok bool) {
-	return s.Inner().Shape(config.inner())
+	return s.unwrap().Shape(config.inner())
 }
 
 // Run returns the verdict for config. To be sure of it, Run may build and run the world several times, for example to
@@ -84,7 +89,7 @@ func (s *Scenario) Shape(config Config) (shape faults.Shape, ok bool) {
 // Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
 // there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.
 func (s *Scenario) Run(ctx context.Context, config Config) (*Result, error) {
-	r, err := s.Inner().Run(ctx, config.inner())
+	r, err := s.unwrap().Run(ctx, config.inner())
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 )
@@ -13,7 +14,7 @@ func TestEndOfTimeHidesNoUnknownHunt(t *testing.T) {
 	cutShort := func(world World) *explore.Report {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
-		h := explore.Hunt{Scenario: scenarios.New(t.Name(), world).Inner(), Workers: 1, Progress: func(r *explore.Report) {
+		h := explore.Hunt{Scenario: runner.Unwrap(scenarios.New(t.Name(), world)), Workers: 1, Progress: func(r *explore.Report) {
 			if r.Runs == 20 {
 				stop()
 			}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -57,7 +58,7 @@ func withOptions(t *testing.T, o Options, variables ...string) (settings, error)
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = s.addOptions(o, scenarios.New("TestX", fairWorld).Inner())
+	err = s.addOptions(o, runner.Unwrap(scenarios.New("TestX", fairWorld)))
 	return s, err
 }
 

@@ -82,7 +82,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script), o Options) {
 	t.Helper()
 	p := newProperty(t, f.World)
 	if f.Scenario != nil {
-		p.scenario = f.Scenario.Inner()
+		p.scenario = runner.Unwrap(f.Scenario)
 	}
 	defer p.beginSummary()()
 	defer divertOutput(t)()

@@ -19,7 +19,7 @@ import (
 func BenchmarkSearches(b *testing.B) {
 	for _, s := range services {
 		b.Run(s.name, func(b *testing.B) {
-			correct := scenarios.New(s.name, s.built(false)).Inner()
+			correct := runner.Unwrap(scenarios.New(s.name, s.built(false)))
 			_, err := executor.Run(b.Context(), correct, runner.Config{}) // builds the program
 			if err != nil {
 				b.Fatal(err)
@@ -64,7 +64,7 @@ func fail(b *testing.B, s service) {
 		b.Log("the bug is not found")
 		return
 	}
-	scenario := scenarios.New(s.name, s.built(true)).Inner()
+	scenario := runner.Unwrap(scenarios.New(s.name, s.built(true)))
 	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Workers: 1, Search: seeds}}
 	failure, err := how.Run(b.Context(), triage.Failure{Config: report.Failures[0].Config(), AfterRuns: report.Runs})
 	if err != nil {

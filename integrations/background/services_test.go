@@ -68,7 +68,7 @@ func hunt(t testing.TB, s service) *explore.Report {
 	t.Helper()
 	defer executor.KeepProcesses()()
 	report, err := explore.Hunt{
-		Scenario: scenarios.New(s.name, s.built(true)).Inner(), Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1,
+		Scenario: runner.Unwrap(scenarios.New(s.name, s.built(true))), Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1,
 	}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

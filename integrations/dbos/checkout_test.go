@@ -52,7 +52,7 @@ var failing = runner.Config{Seed: 35, Mixed: true}
 
 // The time of a test may run out while its failure is shrunk.
 func TestReportOfAnUnfinishedShrink(t *testing.T) {
-	scenario := scenarios.New(t.Name(), checkout).Inner()
+	scenario := runner.Unwrap(scenarios.New(t.Name(), checkout))
 	how := triage.Triage{Shrink: shrinker.Shrink{Scenario: scenario, Runs: 5}, Path: triage.In(t.TempDir())}
 	failure, err := how.Run(t.Context(), triage.Failure{Config: failing})
 	if err != nil {

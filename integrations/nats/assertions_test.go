@@ -18,7 +18,7 @@ import (
 // entries, because their disks ignore syncs, and elect a leader without the third. When that one is back, it must
 // truncate what it has committed, and nats-server asserts that this never happens.
 func TestAssertionsAreReported(t *testing.T) {
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
 		addPrograms(w, cluster)
 		servers := w.Servers()
 		const second = time.Second
@@ -31,7 +31,7 @@ func TestAssertionsAreReported(t *testing.T) {
 		setup := withKeys(w, cluster, scenarios.Setup{Faults: "calm", Span: 30 * second})
 		setup.Check = func() (checkers.Verdict, []checkers.Violation) { return checkers.Holds, nil } // only the assertions count
 		return setup
-	}).Inner()
+	}))
 	const seeds = 20
 	for seed := range uint64(seeds) {
 		result, err := executor.Run(t.Context(), scenario, runner.Config{Seed: seed})

@@ -179,5 +179,5 @@ func needOwnServer(db *postgres.Database) { must(db.Query("select pg_backend_pid
 
 // newScenario returns a scenario whose results have the evidence and all else that reports are made of.
 func newScenario(id string, world func(*sim.World) scenarios.Setup) *runner.Scenario {
-	return scenarios.New(id, world).Inner()
+	return runner.Unwrap(scenarios.New(id, world))
 }

@@ -27,7 +27,7 @@ func TestPanicsThatFrameworksRecover(t *testing.T) {
 			"/other": "",
 		} {
 			answered := false
-			result, err := scenarios.New(framework, func(w *sim.World) scenarios.Setup {
+			result, err := runner.Unwrap(scenarios.New(framework, func(w *sim.World) scenarios.Setup {
 				w.Program("web", sim.Command{Dir: "testdata/frameworks", Package: ".", Args: []string{framework}})
 				w.Go("client", func(p *sim.Process) {
 					p.Sleep(time.Second)
@@ -37,7 +37,7 @@ func TestPanicsThatFrameworksRecover(t *testing.T) {
 					})
 				})
 				return scenarios.Setup{Faults: "calm"}
-			}).Inner().Run(t.Context(), runner.Config{})
+			})).Run(t.Context(), runner.Config{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -58,10 +58,10 @@ func TestExcusedAssertionHidesNoLaterFailure(t *testing.T) {
 	for _, version := range []string{"v0.7.2", "v0.9.0", "v0.9.0-default-no-op"} {
 		dir := moduleWithSDK(t, version)
 		for argument, want := range map[string]checkers.Verdict{"bug": checkers.Violated, "correct": checkers.Holds} {
-			result, err := scenarios.New("asserts", func(w *sim.World) scenarios.Setup {
+			result, err := runner.Unwrap(scenarios.New("asserts", func(w *sim.World) scenarios.Setup {
 				w.Program("store", sim.Command{Dir: dir, Package: ".", Args: []string{argument}})
 				return scenarios.Setup{Faults: "calm"}
-			}).Inner().Run(t.Context(), runner.Config{Plan: failingSyncs})
+			})).Run(t.Context(), runner.Config{Plan: failingSyncs})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -44,11 +44,11 @@ func TestNATS(t *testing.T) {
 // nats-server asserts with the Antithesis SDK that its writes succeed. When its disk is full or fails, the trace must
 // show that it has reached such an assertion, and that must be no violation.
 func TestNATSAssertions(t *testing.T) {
-	scenario := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
 		setup := natsWorld(w)
 		setup.Faults = "disk"
 		return setup
-	}).Inner()
+	}))
 	excused := make(map[string]int)
 	for seed := range uint64(*diskSeeds) {
 		result, err := executor.Run(t.Context(), scenario, runner.Config{Seed: seed, Record: true})

@@ -30,10 +30,10 @@ func BenchmarkHunts(b *testing.B) {
 	const limit = 90 * time.Second
 	garbage.CollectRarely()
 	var seen *evidence
-	s := scenarios.New("limits", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("limits", func(w *sim.World) scenarios.Setup {
 		seen = &evidence{world: w}
 		return limitsWorld(w, seen)
-	}).Inner()
+	}))
 	bugs, others := []string{heartbeatRace, staleLog, stuckPipeline}, regexp.MustCompile(known)
 	took, failures := make(map[string][]time.Duration), make(map[string]int)
 	runs := 0
@@ -83,7 +83,7 @@ func BenchmarkCallSites(b *testing.B) {
 	late := faults.Entry{At: 5*time.Second - 1, Fault: faults.Preempt{Nodes: []sim.NodeID{1, 2, 3}, By: 1e6}}
 	for _, kind := range []string{"machines", "programs"} {
 		b.Run(kind, func(b *testing.B) {
-			s := scenarios.New("raft", cluster{repair: true, programs: kind == "programs"}.world).Inner()
+			s := runner.Unwrap(scenarios.New("raft", cluster{repair: true, programs: kind == "programs"}.world))
 			measure := func(from, to uint64, plan faults.Plan) time.Duration {
 				before, release := cpuTime(b), child.Keep()
 				for seed := from; seed < to; seed++ {

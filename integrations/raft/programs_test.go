@@ -32,7 +32,7 @@ func BenchmarkPrograms(b *testing.B) {
 		b.Run(faults, func(b *testing.B) {
 			var used [2]time.Duration
 			measure := func(i int, seeds uint64) {
-				s := scenarios.New("raft", cluster{faults: faults, repair: true, programs: i == 1}.world).Inner()
+				s := runner.Unwrap(scenarios.New("raft", cluster{faults: faults, repair: true, programs: i == 1}.world))
 				before, release := cpuTime(b), child.Keep()
 				for seed := range seeds {
 					if _, err := s.Run(b.Context(), runner.Config{Seed: seed}); err != nil {
@@ -95,7 +95,7 @@ func family(t *testing.T) (children int, memory uint64, descriptors int) {
 
 func TestManyStarts(t *testing.T) {
 	const starts, looks = 10_000, 10
-	s := scenarios.New("starts", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("starts", func(w *sim.World) scenarios.Setup {
 		for _, name := range servers {
 			id := w.Program(name, sim.Command{Package: "./server", Args: settings{repair: true}.arguments(name)})
 			for i := range 9 {
@@ -103,7 +103,7 @@ func TestManyStarts(t *testing.T) {
 			}
 		}
 		return scenarios.Setup{Faults: "calm", Span: 3 * time.Second}
-	}).Inner()
+	}))
 	others, _, _ := family(t) // an earlier search has started the shell that prints a node's last words
 	release := child.Keep()
 	defer release()

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/dev/plainpostgres"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -19,10 +20,10 @@ func BenchmarkControls(b *testing.B) {
 	s := pushgateway()
 	s.calls.Survives = "kill" // a crash can empty its file
 	worlds := 0
-	scenario := scenarios.New(s.host, func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New(s.host, func(w *sim.World) scenarios.Setup {
 		worlds++
 		return s.world(w)
-	}).Inner()
+	}))
 	simulate(b, s, 0, func() {}) // which builds the program
 
 	type cost struct {

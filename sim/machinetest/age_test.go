@@ -26,7 +26,7 @@ type codeService struct {
 }
 
 func (c codeService) scenario() *runner.Scenario {
-	return scenarios.New("codes", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("codes", func(w *sim.World) scenarios.Setup {
 		var ends map[string]time.Time
 		w.Machine("api", func() {
 			if ends != nil {
@@ -49,7 +49,7 @@ func (c codeService) scenario() *runner.Scenario {
 		setup := web.Service{Create: putAndList.Create, Read: web.Request("GET", "http://api/{name}", "")}.Setup(w)
 		c.change(&setup)
 		return setup
-	}).Inner()
+	}))
 }
 
 // tally returns how many of the first seeds fail or are unknown, and how many hold because things have expired.
@@ -132,7 +132,7 @@ func (e *expiringRegister) Do(in history.Input) (history.Output, error) {
 }
 
 func TestValueOfANodeMayExpireByAWrongClock(t *testing.T) {
-	s := scenarios.New("register", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("register", func(w *sim.World) scenarios.Setup {
 		register := new(expiringRegister)
 		w.AddNode("register", func() sim.Node { return register })
 		connect := func(p *sim.Process) scenarios.Store {
@@ -140,7 +140,7 @@ func TestValueOfANodeMayExpireByAWrongClock(t *testing.T) {
 			return register
 		}
 		return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register"), Faults: "clock"}
-	}).Inner()
+	}))
 	failed, excused := tally(t, s, 60)
 	if failed > 0 || excused == 0 {
 		t.Errorf("%d runs fail, and %d are excused: want none, and some", failed, excused)

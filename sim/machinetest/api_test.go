@@ -30,7 +30,7 @@ func TestFaultsOfAnAPI(t *testing.T) {
 		`"then":"slow","times":1,"by":"1.1s"`:      "error 0, 200 HTTP/2.0 2, 200 HTTP/2.0 3",
 	} {
 		var got []string
-		s := scenarios.New("api", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("api", func(w *sim.World) scenarios.Setup {
 			got = nil
 			handled := 0
 			w.Machine("shop", func() {
@@ -47,7 +47,7 @@ func TestFaultsOfAnAPI(t *testing.T) {
 			})
 			web.API(w, "pay.example", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { handled++ }))
 			return scenarios.Setup{}
-		}).Inner()
+		}))
 		r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"0s","fault":"api","node":2,`+fault+`}`)})
 		if strings.Join(got, ", ") != want || r.Verdict != checkers.Holds || len(r.NotInjected()) > 0 {
 			t.Errorf("%s:\ngot  %s, %v\nwant %s", fault, strings.Join(got, ", "), r.Violations, want)
@@ -56,7 +56,7 @@ func TestFaultsOfAnAPI(t *testing.T) {
 }
 
 func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
-	s := scenarios.New("charges", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("charges", func(w *sim.World) scenarios.Setup {
 		charged := make(map[string]bool)
 		api := web.API(w, "http://pay.example:8080", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 			w.Never("a second charge", charged[r.URL.Path])
@@ -75,7 +75,7 @@ func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
 			c.AwaitHeal()
 			c.Never("the API has crashed", len(w.Endings(api)) > 0)
 		}}}
-	}).Inner()
+	}))
 	r := huntAndShrink(t, s, 30)
 	if len(r.Plan) != 1 || faults.KindOf(r.Plan[0].Fault) != "api" || kindOf(r) != "a second charge" {
 		t.Errorf("got %v\n%v", r.Violations, r.Plan)
@@ -84,7 +84,7 @@ func TestSearchFindsARetryWithoutAKeyAndSparesTheAPI(t *testing.T) {
 
 // payOrders has a client that pays each order once more if the status calls for that. Otherwise it takes it as paid.
 func payOrders(withKey bool, retries func(status int) bool) *runner.Scenario {
-	return scenarios.New("orders", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("orders", func(w *sim.World) scenarios.Setup {
 		charged := make(map[string]bool)
 		web.API(w, "pay.example", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 			w.Never("a second charge", charged[r.URL.Path] && !withKey)
@@ -107,7 +107,7 @@ func payOrders(withKey bool, retries func(status int) bool) *runner.Scenario {
 			})
 		}
 		return scenarios.Setup{Without: faults.KindsExcept("api"), Workload: scenarios.Workload{Clients: 1, Operations: 10, Client: customer}}
-	}).Inner()
+	}))
 }
 
 func TestErrorOfAnAPISaysNothingAboutItsEffect(t *testing.T) {
@@ -156,7 +156,7 @@ func serveStatuses() {
 
 func TestRequestsOfAClientAreOperations(t *testing.T) {
 	var bodies []string
-	s := scenarios.New("client", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("client", func(w *sim.World) scenarios.Setup {
 		bodies = nil
 		w.Machine("a", serveStatuses)
 		w.Go("client", func(p *sim.Process) {
@@ -176,7 +176,7 @@ func TestRequestsOfAClientAreOperations(t *testing.T) {
 			op.OK(nil)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	r := mustRun(t, s, runner.Config{})
 	var got []string
 	for _, op := range r.World.History().Operations() {
@@ -192,7 +192,7 @@ func TestRequestsOfAClientAreOperations(t *testing.T) {
 }
 
 func TestPollingIsNoProgress(t *testing.T) {
-	s := scenarios.New("poll", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("poll", func(w *sim.World) scenarios.Setup {
 		w.Machine("a", serveStatuses)
 		w.Go("client", func(p *sim.Process) {
 			for client := web.Client(p, time.Second); ; p.Sleep(time.Second) {
@@ -201,23 +201,23 @@ func TestPollingIsNoProgress(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	r := mustRun(t, s, runner.Config{EventLimit: 10_000})
 	contains(t, fmt.Sprint(r.Violations), "30s later some clients still had not finished")
 }
 
 func TestErrorsOfAClientExplainATestOfNothing(t *testing.T) {
-	s := scenarios.New("wrong path", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("wrong path", func(w *sim.World) scenarios.Setup {
 		w.Machine("a", serveStatuses)
 		w.Go("client", func(p *sim.Process) { web.Client(p, time.Second).Get("http://a/missing") })
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	all := mustRun(t, s, runner.Config{}).Evidence()
 	contains(t, all.CommonError(), `GET http://a/missing: "404 Not Found"`)
 }
 
 func TestFaultsOfServicesRepeat(t *testing.T) {
-	s := scenarios.New("all", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("all", func(w *sim.World) scenarios.Setup {
 		w.MachineWith("notes", func() { serveNotes("synced") }, sim.Command{})
 		web.API(w, "pay.example", http.NotFoundHandler())
 		setup := web.Service{
@@ -229,7 +229,7 @@ func TestFaultsOfServicesRepeat(t *testing.T) {
 			"pay": func(p *sim.Process) { web.Client(p, time.Second).Get("https://pay.example/") },
 		}
 		return setup
-	}).Inner()
+	}))
 	injected := make(map[string]int)
 	for i, profile := range []string{"restart", "network"} {
 		for seed := range uint64(4) {

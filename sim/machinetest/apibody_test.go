@@ -63,7 +63,7 @@ func (u upload) send() {
 func (u upload) handled(t *testing.T, fault string) string {
 	t.Helper()
 	var steps []string
-	s := scenarios.New("upload", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("upload", func(w *sim.World) scenarios.Setup {
 		steps = nil
 		web.API(w, "app.example", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 			steps = append(steps, "called")
@@ -82,7 +82,7 @@ func (u upload) handled(t *testing.T, fault string) string {
 			w.KillAt(time.Second, sender)
 		}
 		return scenarios.Setup{Faults: "calm", Span: 6 * time.Second}
-	}).Inner()
+	}))
 	var config runner.Config
 	if fault != "" {
 		config.Plan = readPlan(t, `{"at":"0s","fault":"api","node":1,`+fault+`}`)

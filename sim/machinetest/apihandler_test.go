@@ -59,7 +59,7 @@ func callAPI(t *testing.T, fault, scheme, path string, timeout time.Duration, ha
 		line, _ := bufio.NewReader(response.Body).ReadString('\n')
 		return fmt.Sprint(response.StatusCode, " ", line)
 	}
-	s := scenarios.New("handler", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("handler", func(w *sim.World) scenarios.Setup {
 		answer, running = "none", 0
 		web.API(w, "app.example", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			running++
@@ -72,7 +72,7 @@ func callAPI(t *testing.T, fault, scheme, path string, timeout time.Duration, ha
 			w.Always("the handler has returned", running == 0)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	var config runner.Config
 	if fault != "" {
 		config.Plan = readPlan(t, `{"at":"0s","fault":"api","node":1,`+fault+`}`)

@@ -100,10 +100,10 @@ func TestFilesOfVersions(t *testing.T) {
 
 // runBinary runs a world without faults.
 func runBinary(t *testing.T, build func(w *sim.World)) (*runner.Result, error) {
-	return executor.Run(t.Context(), scenarios.New("binary", func(w *sim.World) scenarios.Setup {
+	return executor.Run(t.Context(), runner.Unwrap(scenarios.New("binary", func(w *sim.World) scenarios.Setup {
 		build(w)
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner(), runner.Config{})
+	})), runner.Config{})
 }
 
 func contains(t *testing.T, text string, parts ...string) {
@@ -170,9 +170,9 @@ func TestServerThatEndsAtOnce(t *testing.T) {
 		"it may": {func(w *sim.World) []sim.NodeID { return []sim.NodeID{w.Program("a", usage)} }, ""},
 		"later":  {func(w *sim.World) []sim.NodeID { w.Program("a", binary("memory")); return nil }, ""},
 	} {
-		r, err := scenarios.New("ends", func(w *sim.World) scenarios.Setup {
+		r, err := runner.Unwrap(scenarios.New("ends", func(w *sim.World) scenarios.Setup {
 			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
-		}).Inner().Run(t.Context(), runner.Config{})
+		})).Run(t.Context(), runner.Config{})
 		if err != nil || (r.Verdict == checkers.Holds) != (test.want == "") {
 			t.Fatalf("%s: got %v, %v", name, r, err)
 		}
@@ -258,14 +258,14 @@ func (c lineClient) Do(in history.Input) (out history.Output, err error) {
 }
 
 func storeBinary(args ...string) *runner.Scenario {
-	return scenarios.New("store", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("store", func(w *sim.World) scenarios.Setup {
 		w.Program("store", binary(args...))
 		return scenarios.Setup{
 			Workload: scenarios.Workload{Store: func(p *sim.Process) scenarios.Store { return lineClient{p} }, Operations: 20},
 			Faults:   "crash",
 			Check:    scenarios.Linearizable(w, "register"),
 		}
-	}).Inner()
+	}))
 }
 
 // children returns the IDs of the child processes of this one.
@@ -316,10 +316,10 @@ func TestFailureOfABinaryIsConfirmedAndSaved(t *testing.T) {
 
 func TestBinaryInAnEndlessLoop(t *testing.T) {
 	before := len(children(t))
-	s := scenarios.New("spin", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("spin", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("spin"))
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	report, err := explore.Hunt{Scenario: s, Seeds: 1, Workers: 1, StuckAfter: time.Second}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -24,11 +24,11 @@ var lineNumbers = regexp.MustCompile(`\.go:\d+`)
 // stuckReport returns the report of a run that makes no progress, without line numbers and indentation.
 func stuckReport(t *testing.T, setup scenarios.Setup, addServers func(w *sim.World)) string {
 	t.Helper()
-	scenario := scenarios.New("stuck", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("stuck", func(w *sim.World) scenarios.Setup {
 		addServers(w)
 		w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
 		return setup
-	}).Inner()
+	}))
 	var results [2]*runner.Result
 	for i := range results {
 		var err error

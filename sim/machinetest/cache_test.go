@@ -67,7 +67,7 @@ func sections() []section {
 
 // inSection is a scenario in which two machines are in a section at once, late in the run.
 func inSection(s section) *runner.Scenario {
-	return scenarios.New("section", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("section", func(w *sim.World) scenarios.Setup {
 		var entered atomic.Int32
 		for _, name := range []string{"a", "b"} {
 			w.Machine(name, func() {
@@ -86,7 +86,7 @@ func inSection(s section) *runner.Scenario {
 			p.Always("both were in their own section", entered.Load() == 2) //seedbed:allow machines count
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 }
 
 // Runs depend neither on the cache of variables nor on the runs before them.

@@ -29,7 +29,7 @@ type backendCall func() func() error
 
 // frontOf returns a service that needs a backend for each change, under the profile "cloud".
 func frontOf(outside bool, newCall backendCall) *runner.Scenario {
-	return scenarios.New("front", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("front", func(w *sim.World) scenarios.Setup {
 		healthy := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 		if outside {
 			web.API(w, "backend", healthy)
@@ -53,7 +53,7 @@ func frontOf(outside bool, newCall backendCall) *runner.Scenario {
 			}
 		})
 		return scenarios.Setup{Faults: "cloud"}
-	}).Inner()
+	}))
 }
 
 func getWith(client *http.Client, url string) func() error {
@@ -176,7 +176,7 @@ func TestCorrectServicesHoldInCloud(t *testing.T) {
 }
 
 func TestClientsNeedNotCopeWithCloud(t *testing.T) {
-	holdsInCloud(t, scenarios.New("clients", func(w *sim.World) scenarios.Setup {
+	holdsInCloud(t, runner.Unwrap(scenarios.New("clients", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() { peer.Main("count") })
 		web.API(w, "secure", http.NotFoundHandler())
 		w.Go("resolves once and has no deadline", func(p *sim.Process) {
@@ -204,5 +204,5 @@ func TestClientsNeedNotCopeWithCloud(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Faults: "cloud", Bound: 25 * time.Second}
-	}).Inner())
+	})))
 }

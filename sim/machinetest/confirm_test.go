@@ -16,7 +16,7 @@ import (
 
 func TestTrialThatFailsOnlyInUsedProcessesIsNotConfirmed(t *testing.T) {
 	defer executor.KeepProcesses()()
-	e := executor.Executor{Scenario: scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	e := executor.Executor{Scenario: runner.Unwrap(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
 		w.Go("a", func(p *sim.Process) {
 			for range 2 {
 				p.Always("it works", p.Exec(binary("exit", "0")) == nil)
@@ -24,7 +24,7 @@ func TestTrialThatFailsOnlyInUsedProcessesIsNotConfirmed(t *testing.T) {
 			p.Always("the process is new", !host.Of((*engine.World)(w)).Children().Reused())
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()}
+	}))}
 	tried, err := e.Try(t.Context(), runner.Config{})
 	if err != nil || tried.Verdict != checkers.Violated {
 		t.Fatalf("got %v, %v; want a trial that fails", tried, err)

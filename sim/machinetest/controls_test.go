@@ -33,7 +33,7 @@ type shelf struct {
 type shelfHandler func(s *shelf, out http.ResponseWriter, r *http.Request)
 
 func shelfService(calls web.Service, handler shelfHandler) *runner.Scenario {
-	return scenarios.New("shelf", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("shelf", func(w *sim.World) scenarios.Setup {
 		s := &shelf{world: w}
 		w.Machine("api", func() {
 			s.starts, s.old, s.began = s.starts+1, len(s.names), w.Now()
@@ -43,7 +43,7 @@ func shelfService(calls web.Service, handler shelfHandler) *runner.Scenario {
 			})
 		})
 		return calls.Setup(w)
-	}).Inner()
+	}))
 }
 
 func (s *shelf) add(r *http.Request) int {

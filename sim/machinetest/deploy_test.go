@@ -30,14 +30,14 @@ func readPlan(t *testing.T, entries ...string) faults.Plan {
 
 // reactions has three servers, whose versions differ in what they do when they get SIGTERM.
 func reactions(profile string) *runner.Scenario {
-	return scenarios.New("reactions", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("reactions", func(w *sim.World) scenarios.Setup {
 		for _, name := range []string{"a", "b", "c"} {
 			w.Program(name, binary("term", "dies"), binary("term", "hangs"), binary("term", "fails"))
 		}
 		recovered := false
 		w.At(7*time.Second, func() { recovered = w.Up(1) && w.Up(2) && w.Up(3) })
 		return scenarios.Setup{Faults: profile, Core: 3, Bound: 4 * time.Second, Done: func() bool { return recovered }}
-	}).Inner()
+	}))
 }
 
 func TestPlansStopAndUpgradePrograms(t *testing.T) {
@@ -111,11 +111,11 @@ func TestDeploymentsFailNoCorrectProgram(t *testing.T) {
 
 func TestBugOfANewVersionShrinksToOneUpgrade(t *testing.T) {
 	defer child.Keep()()
-	s := scenarios.New("upgrade", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("upgrade", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("term", "fails"), binary("term", "asserts"))
 		w.Program("b", binary("term", "fails"), binary("term", "fails"))
 		return scenarios.Setup{Faults: "deploy"}
-	}).Inner()
+	}))
 	config := runner.Config{Plan: readPlan(t,
 		`{"at":"0.2s","for":"100ms","fault":"stop","node":2,"grace":"1s"}`,
 		`{"at":"1s","fault":"upgrade","nodes":[2,1],"version":1,"every":"1s","grace":"500ms","down":"10ms"}`,
@@ -138,27 +138,27 @@ func TestDeploymentsNeedProgramsAndVersions(t *testing.T) {
 	upgrade := readPlan(t, `{"at":"1s","fault":"upgrade","nodes":[1],"version":3,"every":"1s","grace":"1ms"}`)
 	_, err := reactions("calm").Run(t.Context(), runner.Config{Plan: upgrade})
 	contains(t, fmt.Sprint(err), "node 1 has no version 3: its last is 2")
-	r, err := scenarios.New("machine", func(w *sim.World) scenarios.Setup {
+	r, err := runner.Unwrap(scenarios.New("machine", func(w *sim.World) scenarios.Setup {
 		w.Machine("a", idle)
 		return scenarios.Setup{Faults: "deploy"}
-	}).Inner().Run(t.Context(), runner.Config{})
+	})).Run(t.Context(), runner.Config{})
 	if err != nil || r.Injected["crash"] == 0 {
 		t.Errorf("without programs: %v, %v, want crashes", r, err)
 	}
-	_, err = scenarios.New("machine", func(w *sim.World) scenarios.Setup {
+	_, err = runner.Unwrap(scenarios.New("machine", func(w *sim.World) scenarios.Setup {
 		w.MachineWith("a", idle, sim.Command{})
 		return scenarios.Setup{Faults: "deploy", Without: []string{"stop"}}
-	}).Inner().Run(t.Context(), runner.Config{})
+	})).Run(t.Context(), runner.Config{})
 	contains(t, fmt.Sprint(err), `"deploy" has no fault for this world`)
 }
 
 // Nobody promises that version 2 can follow version 0, so such a run would fail after the fix too.
 func TestShrinkingSkipsNoVersion(t *testing.T) {
 	defer child.Keep()()
-	s := scenarios.New("upgrades", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("upgrades", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("term", "fails"), binary("term", "fails"), binary("term", "asserts"))
 		return scenarios.Setup{Faults: "deploy"}
-	}).Inner()
+	}))
 	config := runner.Config{Plan: readPlan(t,
 		`{"at":"1s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"500ms"}`,
 		`{"at":"2s","fault":"upgrade","nodes":[1],"version":2,"every":"1s","grace":"500ms"}`,

@@ -117,11 +117,11 @@ func TestPeersNoticeAKillAtOnce(t *testing.T) {
 }
 
 func TestReportExplainsAKillAndAFailedWrite(t *testing.T) {
-	s := scenarios.New("kill", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("kill", func(w *sim.World) scenarios.Setup {
 		fileUsers["machine"](w, "serve")
 		w.At(3*time.Second, func() { w.Violate("test", "", "it ends here") })
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	plan := readPlan(t, `{"at":"1s","for":"1s","fault":"kill","nodes":[1]}`,
 		`{"at":"1.5s","fault":"writeerror","node":1,"rate":"100%"}`)
 	r, err := s.Run(t.Context(), runner.Config{Plan: plan, Record: true})

@@ -28,11 +28,11 @@ func TestDoctorNamesCausesOnMachines(t *testing.T) {
 			doctor.KeptState, "machinetest.worldsBuilt"},
 		{func() func() int { outlives++; return func() int { return outlives } }, doctor.Unsimulated, "machine"},
 	} {
-		scenario := scenarios.New("differs", func(w *sim.World) scenarios.Setup {
+		scenario := runner.Unwrap(scenarios.New("differs", func(w *sim.World) scenarios.Setup {
 			value := test.build()
 			w.Machine("machine", func() { os.WriteFile("/value", fmt.Appendf(nil, "%200d", value()), 0o666) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second}
-		}).Inner()
+		}))
 		report, err := doctor.Examination{Scenario: scenario, Seeds: 1}.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)
@@ -45,10 +45,10 @@ func TestDoctorNamesCausesOnMachines(t *testing.T) {
 
 func TestHashesDoNotDependOnWhereTheSourcesAre(t *testing.T) {
 	hashes := func(output string) [2]sim.Hash {
-		scenario := scenarios.New("prints", func(w *sim.World) scenarios.Setup {
+		scenario := runner.Unwrap(scenarios.New("prints", func(w *sim.World) scenarios.Setup {
 			w.Machine("machine", func() { fmt.Fprintln(os.Stderr, output) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second}
-		}).Inner()
+		}))
 		result, err := scenario.Run(t.Context(), runner.Config{})
 		if err != nil {
 			t.Fatal(err)

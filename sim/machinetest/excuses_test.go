@@ -220,12 +220,12 @@ func TestValueOfAStoreMayExpireInAnOutageButNotChange(t *testing.T) {
 		{absent, []string{"outage"}, checkers.Violated},
 		{corrupt, nil, checkers.Violated},
 	} {
-		s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("store", func(w *sim.World) scenarios.Setup {
 			w.Machine("idle", func() { select {} })
 			store := timedStore{w, new(string), test.late}
 			connect := func(*sim.Process) scenarios.Store { return store }
 			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register"), With: test.with}
-		}).Inner()
+		}))
 		config := inStyle(outageStyle, 1)
 		config.Record = true
 		r := mustRun(t, s, config)
@@ -315,13 +315,13 @@ func TestLateCopyOfTheNewestThingIsFound(t *testing.T) {
 
 func TestFailureOfAMachineThatDoesNotRepeatIsReported(t *testing.T) {
 	var fails atomic.Bool
-	s := scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New(t.Name(), func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {
 			w.Never("the buffer is missing", fails.Swap(false))
 			select {}
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	for range 2 { // the first run of a process is repeated for another reason than later ones
 		fails.Store(true)
 		mustEnd(t, mustRun(t, s, runner.Config{}), "unknown", "holds when it runs again", "the buffer is missing")

@@ -44,12 +44,12 @@ func needPeer() {
 // threeMachines runs a worker that no client needs. Two other machines are a majority without it.
 func threeMachines(t *testing.T, worker, peer func(), profile string, config runner.Config) *runner.Result {
 	t.Helper()
-	result, err := scenarios.New("exits", func(w *sim.World) scenarios.Setup {
+	result, err := runner.Unwrap(scenarios.New("exits", func(w *sim.World) scenarios.Setup {
 		w.Machine("worker", worker)
 		w.Machine("peer", peer)
 		w.Machine("other", idle)
 		return scenarios.Setup{Faults: profile}
-	}).Inner().Run(t.Context(), config)
+	})).Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -152,10 +152,10 @@ func TestEachProgramLooksUpItsUser(t *testing.T) {
 func TestMachinesAreRefusedInABubble(t *testing.T) {
 	run(t, 0, func(w *sim.World) sim.NodeID { return w.Machine("outside", idle) })
 	synctest.Test(t, func(t *testing.T) {
-		_, err := scenarios.New("bubble", func(w *sim.World) scenarios.Setup {
+		_, err := runner.Unwrap(scenarios.New("bubble", func(w *sim.World) scenarios.Setup {
 			w.Machine("inside", idle)
 			return scenarios.Setup{}
-		}).Inner().Run(t.Context(), runner.Config{})
+		})).Run(t.Context(), runner.Config{})
 		if want := "can't run in a bubble"; err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got the error %v, want %q", err, want)
 		}
@@ -205,9 +205,9 @@ func TestExcusedExitsHoldAndAreRecorded(t *testing.T) {
 			return nil
 		}, true},
 	} {
-		result, err := scenarios.New("exits", func(w *sim.World) scenarios.Setup {
+		result, err := runner.Unwrap(scenarios.New("exits", func(w *sim.World) scenarios.Setup {
 			return scenarios.Setup{Faults: "calm", MayExit: test.build(w)}
-		}).Inner().Run(t.Context(), runner.Config{})
+		})).Run(t.Context(), runner.Config{})
 		if err != nil || result.Verdict != checkers.Holds {
 			t.Fatalf("%s: %v, %+v", name, err, result)
 		}

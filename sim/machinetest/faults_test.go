@@ -125,7 +125,7 @@ func TestLookupsFailWhileTheFaultLasts(t *testing.T) {
 
 func TestRepeatedRequestIsFoundAndExplained(t *testing.T) {
 	bothWays(t, func(t *testing.T, add addPeer) {
-		s := scenarios.New("retry", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("retry", func(w *sim.World) scenarios.Setup {
 			add(w, "server", "count")
 			w.Go("client", func(p *sim.Process) {
 				for _, want := range []string{"1", "2", "3", "4", "5"} {
@@ -140,7 +140,7 @@ func TestRepeatedRequestIsFoundAndExplained(t *testing.T) {
 				}
 			})
 			return scenarios.Setup{Faults: "connection", Without: faults.KindsExcept("reset"), Span: time.Second}
-		}).Inner()
+		}))
 		shrunk := huntAndShrink(t, s, 100)
 		if text := explain.Run(shrunk).String(); len(shrunk.Plan) != 1 ||
 			!strings.Contains(text, "does not receive 2 bytes from port 7000 of server: their connection is reset") {
@@ -173,12 +173,12 @@ func huntAndShrink(t *testing.T, s *runner.Scenario, seeds uint64) *runner.Resul
 func TestPauseAtARareSiteIsOneChoice(t *testing.T) {
 	var keys []choice.Key
 	bothWays(t, func(t *testing.T, add addPeer) {
-		s := scenarios.New("lease", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("lease", func(w *sim.World) scenarios.Setup {
 			add(w, "server", "lease")
 			return scenarios.Setup{
 				Faults: "clock", Without: faults.KindsExcept("preempt"), With: []string{"preempt"}, Span: 2 * time.Second,
 			}
-		}).Inner()
+		}))
 		shrunk := huntAndShrink(t, s, 1000)
 		if o := shrunk.Config.Overrides; len(o) != 1 || o[0].Domain != "rare pause" || len(shrunk.Plan) != 1 {
 			t.Fatalf("got the choices %v and the plan %v", o, shrunk.Plan)
@@ -214,13 +214,13 @@ func (s *sitesOnly) Choose(topic *choice.Topic, index, n uint64) uint64 {
 // Shrinking removes the salt, which must not change the run.
 func TestQuestionsAboutSitesChangeNothing(t *testing.T) {
 	bothWays(t, func(t *testing.T, add addPeer) {
-		s := scenarios.New("questions", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("questions", func(w *sim.World) scenarios.Setup {
 			add(w, "server", "count")
 			return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Client: func(c *scenarios.Client) {
 				c.Sleep(time.Millisecond)
 				c.Run(func() { ask(dial()); ask(dial()) })
 			}}}
-		}).Inner()
+		}))
 		plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
 		few, all := &sitesOnly{salted: true}, &sitesOnly{}
 		var hashes []sim.Hash
@@ -238,7 +238,7 @@ func TestQuestionsAboutSitesChangeNothing(t *testing.T) {
 }
 
 func TestBusyRunWithoutProgressEndsEarly(t *testing.T) {
-	s := scenarios.New("busy", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("busy", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {
 			for {
 				time.Sleep(10 * time.Microsecond)
@@ -249,7 +249,7 @@ func TestBusyRunWithoutProgressEndsEarly(t *testing.T) {
 			p.Sleep(sim.MaxTime)
 		})
 		return scenarios.Setup{Faults: "calm", Span: time.Millisecond, Bound: 1500 * time.Millisecond}
-	}).Inner()
+	}))
 	r, err := s.Run(t.Context(), runner.Config{})
 	if err != nil || r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "seems to loop") {
 		t.Fatalf("got %+v, error %v", r, err)
@@ -262,7 +262,7 @@ func TestBusyRunWithoutProgressEndsEarly(t *testing.T) {
 
 func TestReplicasAreAskedUntilTheyHaveCaughtUp(t *testing.T) {
 	bothWays(t, func(t *testing.T, add addPeer) {
-		s := scenarios.New("asked", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("asked", func(w *sim.World) scenarios.Setup {
 			add(w, "server", "count")
 			add(w, "other", "count")
 			counter := scenarios.NewReplicas(w, "the counter")
@@ -278,7 +278,7 @@ func TestReplicasAreAskedUntilTheyHaveCaughtUp(t *testing.T) {
 				return position, value, err
 			}
 			return scenarios.Setup{Faults: "calm", Span: time.Second, CatchUp: []*scenarios.Replicas{counter}}
-		}).Inner()
+		}))
 		r, err := s.Run(t.Context(), runner.Config{})
 		if err != nil || r.Verdict != checkers.Holds || r.Simulated.Truncate(100*time.Millisecond) != 1200*time.Millisecond {
 			t.Errorf("got %+v, error %v; want it to hold after three answers", r, err)

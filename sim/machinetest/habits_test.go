@@ -34,7 +34,7 @@ func crashOf(node sim.NodeID, at time.Duration) faults.Plan {
 
 func runWorld(t *testing.T, plan faults.Plan, build func(w *sim.World) scenarios.Setup) *runner.Result {
 	t.Helper()
-	return mustRun(t, scenarios.New("habits", build).Inner(), runner.Config{Seed: 1, Plan: plan})
+	return mustRun(t, runner.Unwrap(scenarios.New("habits", build)), runner.Config{Seed: 1, Plan: plan})
 }
 
 func mustKeep(t *testing.T, r *runner.Result, atLeast uint64) {

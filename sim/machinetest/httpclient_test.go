@@ -155,7 +155,7 @@ func (f onRead) Read([]byte) (int, error) {
 func probeClient(t *testing.T, client, scheme string, use func(*clientProbe)) []string {
 	t.Helper()
 	var c *clientProbe
-	s := scenarios.New("client", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("client", func(w *sim.World) scenarios.Setup {
 		web.API(w, "app.example", http.HandlerFunc(serveHTTPFeatures))
 		w.Go("client", func(p *sim.Process) {
 			c = &clientProbe{Client: web.Client(p, time.Second), base: scheme + "://app.example", world: w, sleep: time.Sleep}
@@ -176,7 +176,7 @@ func probeClient(t *testing.T, client, scheme string, use func(*clientProbe)) []
 			})
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 	r := mustRun(t, s, runner.Config{})
 	if r.Verdict != checkers.Holds || len(c.seen) == 0 {
 		t.Errorf("%s: %v, %v, after %q", client, r.Verdict, r.Violations, c.seen)
@@ -319,7 +319,7 @@ func TestClientIsLikeThatOfNetHTTP(t *testing.T) {
 func TestClientRecoversFromADeadConnection(t *testing.T) {
 	for _, scheme := range []string{"http", "https"} {
 		var answered []bool
-		s := scenarios.New("dead", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("dead", func(w *sim.World) scenarios.Setup {
 			answered = nil
 			web.API(w, "app.example", http.NotFoundHandler())
 			w.Go("client", func(p *sim.Process) {
@@ -331,7 +331,7 @@ func TestClientRecoversFromADeadConnection(t *testing.T) {
 				}
 			})
 			return scenarios.Setup{}
-		}).Inner()
+		}))
 		mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"500ms","fault":"blackhole","node":1,"when":"receives","times":1}`)})
 		if fmt.Sprint(answered) != "[true false true]" {
 			t.Errorf("%s: answered: %v", scheme, answered)

@@ -18,10 +18,10 @@ import (
 
 // A hunt with machines makes runs in worker processes. They must be the runs that it would make itself.
 func TestHuntDoesNotDependOnWorkerProcesses(t *testing.T) {
-	scenario := scenarios.New("idle", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("idle", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", unsynced)
 		return scenarios.Setup{Span: 2 * time.Second, Faults: "crash"}
-	}).Inner()
+	}))
 	if executor.Served() == "idle" {
 		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)

@@ -217,7 +217,7 @@ func TestChannelsOfOtherMachinesAreReported(t *testing.T) {
 		})
 		return scenarios.Setup{Workload: scenarios.Workload{Client: func(c *scenarios.Client) { c.Sleep(2 * time.Second) }}}
 	}
-	result, err := scenarios.New("channel", world).Inner().Run(t.Context(), runner.Config{})
+	result, err := runner.Unwrap(scenarios.New("channel", world)).Run(t.Context(), runner.Config{})
 	if err != nil || !strings.Contains(result.Reason, "uses a channel of another machine") {
 		t.Errorf("got %+v, %v", result, err)
 	}

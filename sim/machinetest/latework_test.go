@@ -60,7 +60,7 @@ func untilNextMinute() time.Duration {
 func aboutHalfAMinute() time.Duration { return 20*time.Second + rand.N(20*time.Second) }
 
 func (o slowOutbox) scenario() *runner.Scenario {
-	return scenarios.New("outbox", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("outbox", func(w *sim.World) scenarios.Setup {
 		w.Machine("shop", o.serve)
 		var mails []string
 		web.API(w, "mail", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
@@ -80,7 +80,7 @@ func (o slowOutbox) scenario() *runner.Scenario {
 			o.change(&setup)
 		}
 		return setup
-	}).Inner()
+	}))
 }
 
 func (o slowOutbox) serve() {
@@ -175,14 +175,14 @@ func TestBackgroundWorkMeetsFaultsWhateverItsPeriod(t *testing.T) {
 }
 
 func TestLateWorkOnTheDiskMeetsAFault(t *testing.T) {
-	s := scenarios.New("rewrite", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("rewrite", func(w *sim.World) scenarios.Setup {
 		w.Machine("store", func() {
 			go onTicker(time.Minute)(func() { os.WriteFile("/state", []byte("in place"), 0o666) })
 			serveFunc(func(http.ResponseWriter, *http.Request) {})
 		})
 		client := func(c *scenarios.Client) { c.Run(func() { posted("http://store/") }) }
 		return scenarios.Setup{Workload: scenarios.Workload{Clients: 1, Client: client}, Ready: func(*sim.Process) error { return nil }}
-	}).Inner()
+	}))
 	for seed := range uint64(20) {
 		r := mustRun(t, s, watching(seed))
 		if slices.ContainsFunc(r.Plan, isWaiting) && !slices.ContainsFunc(r.NotInjected(), isWaiting) {
@@ -332,7 +332,7 @@ func TestDelayedRetryMeetsAFault(t *testing.T) {
 
 // sweptNotes forgets all its notes at a period, and leaves a file when it does.
 func sweptNotes(period time.Duration) *runner.Scenario {
-	return scenarios.New("swept", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("swept", func(w *sim.World) scenarios.Setup {
 		var texts []string
 		w.Machine("notes", func() {
 			go onTicker(period)(func() {
@@ -348,7 +348,7 @@ func sweptNotes(period time.Duration) *runner.Scenario {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 }
 
 func TestExpiryWhileAFaultWaitsIsNoLoss(t *testing.T) {

@@ -192,14 +192,14 @@ func TestReportsHaveTheLastOutput(t *testing.T) {
 		"signal": {func() { syscall.Kill(os.Getpid(), syscall.SIGKILL) }, "exits: signal: killed"},
 		"panic":  {func() { panic("broken") }, "server panicked: broken"},
 	} {
-		result, err := scenarios.New("output", func(w *sim.World) scenarios.Setup {
+		result, err := runner.Unwrap(scenarios.New("output", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				fmt.Print("first\nunfinished")
 				test.end()
 			})
 			w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
 			return scenarios.Setup{Faults: "calm", Span: time.Second, Bound: 1100 * time.Millisecond}
-		}).Inner().Run(t.Context(), runner.Config{Record: true})
+		})).Run(t.Context(), runner.Config{Record: true})
 		if err != nil {
 			t.Fatal(err)
 		}

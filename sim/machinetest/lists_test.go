@@ -90,11 +90,11 @@ func TestWrongArgumentIsAnErrorOfTheSetup(t *testing.T) {
 			w.Go("client", func(p *sim.Process) { p.Run(func() { web.Request("GET", "http://api/", "", "token") }) })
 		},
 	} {
-		_, err := scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
+		_, err := runner.Unwrap(scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
 			w.Machine("api", func() {})
 			build(w)
 			return scenarios.Setup{}
-		}).Inner().Run(t.Context(), runner.Config{})
+		})).Run(t.Context(), runner.Config{})
 		contains(t, fmt.Sprint(err), "the set-up is wrong: "+want, "lists_test.go:")
 	}
 }

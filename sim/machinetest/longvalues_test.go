@@ -29,10 +29,10 @@ type nameLog struct {
 }
 
 func (l nameLog) scenario() *runner.Scenario {
-	return scenarios.New("log", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("log", func(w *sim.World) scenarios.Setup {
 		w.Machine("notes", l.serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 }
 
 func exitOn(err error) {
@@ -156,11 +156,11 @@ func (s *lengthStore) Do(in history.Input) (history.Output, error) {
 func TestStoresGetLongValuesUnlessExcluded(t *testing.T) {
 	for without, long := range map[string]bool{"pause": true, "longvalues": false, "diskfull": false} {
 		var lengths lengthStore
-		s := scenarios.New("store", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("store", func(w *sim.World) scenarios.Setup {
 			w.Machine("notes", nameLog{}.serve)
 			connect := func(*sim.Process) scenarios.Store { return &lengths }
 			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Without: []string{without}}
-		}).Inner()
+		}))
 		mustRun(t, s, inStyle(shortWritesStyle, 1))
 		if (slices.Max(lengths) > 200) != long {
 			t.Errorf("without %s: the longest value has %d bytes", without, slices.Max(lengths))

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
@@ -164,7 +165,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 			f.w.At(time.Second/2, func() { f.w.Crash(id); f.w.Restart(id) })
 		}, `^holds.*not tested: \[that a crash loses the memory of node`},
 	} {
-		hunt := explore.Hunt{Seeds: 2, Scenario: scenarios.New("first", func(w *sim.World) scenarios.Setup {
+		hunt := explore.Hunt{Seeds: 2, Scenario: runner.Unwrap(scenarios.New("first", func(w *sim.World) scenarios.Setup {
 			f := &firstTest{w: w, address: ":80", url: "http://kv/value", timeout: time.Second}
 			f.do = f.request
 			store := func(p *sim.Process) scenarios.Store { return firstStore{f, p} }
@@ -176,7 +177,7 @@ func TestNoMistakeOfABeginnerPassesWithoutAWord(t *testing.T) {
 			w.Machine("kv", f.serve)
 			test.make(f)
 			return f.Setup
-		}).Inner()}
+		}))}
 		report, err := hunt.Run(t.Context())
 		if err != nil {
 			t.Fatal(err)

@@ -24,7 +24,7 @@ const doneButFailed = "Append is done, but reported as failed"
 
 // appendsAgain is a service that repeats an append to its fake store after an error, with or without looking first.
 func appendsAgain(looks bool, without ...string) *runner.Scenario {
-	return scenarios.New("offers", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("offers", func(w *sim.World) scenarios.Setup {
 		var names []string
 		add := func(name string) (ok bool) {
 			names = append(names, name)
@@ -47,7 +47,7 @@ func appendsAgain(looks bool, without ...string) *runner.Scenario {
 		setup := promise.Setup(w)
 		setup.Without = append(setup.Without, without...)
 		return setup
-	}).Inner()
+	}))
 }
 
 func TestOfferedFaultIsDrawnShrunkSavedAndNamed(t *testing.T) {
@@ -101,10 +101,10 @@ func TestPassCountsOfferedFaults(t *testing.T) {
 }
 
 func TestProgramOffersFaultsToo(t *testing.T) {
-	s := scenarios.New("program", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("program", func(w *sim.World) scenarios.Setup {
 		w.Program("a", sim.Command{Package: "./testdata/offers"})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"0s","fault":"buggify","name":"a/b c","rate":"100%"}`)})
 	examined := r.Evidence()
 	got := examined.FaultSummary()

@@ -66,7 +66,7 @@ func givesUp(failures int) time.Duration {
 func quadruples(failures int) time.Duration { return time.Second << (2 * failures) }
 
 func (d dependent) scenario() *runner.Scenario {
-	return scenarios.New("dependent", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("dependent", func(w *sim.World) scenarios.Setup {
 		healthy := http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})
 		if d.api {
 			web.API(w, "backend", healthy)
@@ -86,7 +86,7 @@ func (d dependent) scenario() *runner.Scenario {
 			d.change(&setup)
 		}
 		return setup
-	}).Inner()
+	}))
 }
 
 func (d dependent) serve(texts *[]string) {

@@ -24,10 +24,10 @@ import (
 // verdictOf returns the verdict of a run with all that explains it.
 func verdictOf(t *testing.T, plan faults.Plan, build func(w *sim.World)) string {
 	t.Helper()
-	result, err := scenarios.New("outcome", func(w *sim.World) scenarios.Setup {
+	result, err := runner.Unwrap(scenarios.New("outcome", func(w *sim.World) scenarios.Setup {
 		build(w)
 		return scenarios.Setup{Faults: "calm", Bound: 3 * time.Second}
-	}).Inner().Run(t.Context(), runner.Config{Plan: append(faults.Plan{}, plan...)})
+	})).Run(t.Context(), runner.Config{Plan: append(faults.Plan{}, plan...)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,10 +138,10 @@ func TestPanicUnderPackageSyncIsNamedAfterItsFunction(t *testing.T) {
 		},
 		"OnceFunc": func() { sync.OnceFunc(giveUp)() },
 	} {
-		r := mustRun(t, scenarios.New(name, func(w *sim.World) scenarios.Setup {
+		r := mustRun(t, runner.Unwrap(scenarios.New(name, func(w *sim.World) scenarios.Setup {
 			w.Machine("a", main)
 			return scenarios.Setup{Faults: "calm"}
-		}).Inner(), runner.Config{})
+		})), runner.Config{})
 		matches(t, name, kindOf(r), `machinetest\.giveUp$`)
 	}
 }

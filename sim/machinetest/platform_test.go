@@ -19,14 +19,14 @@ import (
 
 func TestOnlyItsPlatformCallsAFailureFixed(t *testing.T) {
 	server := func(works bool) *runner.Scenario {
-		return scenarios.New("server", func(w *sim.World) scenarios.Setup {
+		return runner.Unwrap(scenarios.New("server", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
 				w.Always("it works", works)
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		}).Inner()
+		}))
 	}
 	repro := store.NewRepro(mustRun(t, server(false), runner.Config{Plan: faults.Plan{}}))
 	saved := repro.Versions

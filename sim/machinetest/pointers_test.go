@@ -44,7 +44,7 @@ func TestReportListsTheSuspectServerFirst(t *testing.T) {
 }
 
 func TestEachNeededPauseHasItsPlaceAndMark(t *testing.T) {
-	s := scenarios.New("pauses", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("pauses", func(w *sim.World) scenarios.Setup {
 		var late atomic.Int32
 		w.Machine("server", func() {
 			var mutex sync.Mutex
@@ -65,7 +65,7 @@ func TestEachNeededPauseHasItsPlaceAndMark(t *testing.T) {
 				c.Never("two steps were late", late.Load() >= 2)
 			}},
 		}
-	}).Inner()
+	}))
 	source := &twoPauses{}
 	plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(2 * time.Second)}}}
 	mustRun(t, s, runner.Config{Source: source, Plan: plan})

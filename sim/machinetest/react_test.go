@@ -42,10 +42,10 @@ func compactingLog(bug bool) *runner.Scenario {
 			appendNames(file, r.URL.Path[1:])
 		})))
 	}
-	return scenarios.New("compaction", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("compaction", func(w *sim.World) scenarios.Setup {
 		w.Machine("notes", serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 }
 
 func appendNames(file *os.File, names ...string) {
@@ -110,11 +110,11 @@ func TestReactionsAreOrdinaryFaultsThatCorrectServicesSurvive(t *testing.T) {
 }
 
 func TestNoFaultAimsAtTheDiskOfAStockServer(t *testing.T) {
-	s := scenarios.New("stock", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("stock", func(w *sim.World) scenarios.Setup {
 		ability.Grant((*engine.World)(w), w.Machine("notes", nameLog{bug: "keeps a torn write"}.serve), ability.Stock)
 		w.Machine("other", nameLog{}.serve)
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 	for seed := range uint64(4) {
 		for _, config := range []runner.Config{reacting(seed), inStyle(tornWritesStyle, seed)} {
 			for _, e := range mustRun(t, s, config).PlainPlan() {

@@ -27,7 +27,7 @@ func persist() error       { return os.WriteFile("/balance", []byte("1"), 0o644)
 
 func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 	bank := func(save func() error, retries bool) *runner.Scenario {
-		return scenarios.New("bank", func(w *sim.World) scenarios.Setup {
+		return runner.Unwrap(scenarios.New("bank", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
 				_ = writeGreeting()
@@ -39,7 +39,7 @@ func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		}).Inner()
+		}))
 	}
 	var repro *store.Repro
 	before := bank(saveBalance, false)
@@ -64,7 +64,7 @@ func TestSavedFailureFollowsARenamedFunction(t *testing.T) {
 
 func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
 	bank := func(save func() error) *runner.Scenario {
-		return scenarios.New("bank", func(w *sim.World) scenarios.Setup {
+		return runner.Unwrap(scenarios.New("bank", func(w *sim.World) scenarios.Setup {
 			w.Machine("server", func() {
 				time.Sleep(time.Millisecond)
 				_ = writeGreeting()
@@ -74,7 +74,7 @@ func TestSavedPauseFollowsARenamedFunction(t *testing.T) {
 				time.Sleep(time.Hour)
 			})
 			return scenarios.Setup{}
-		}).Inner()
+		}))
 	}
 	plan := faults.Plan{{Fault: faults.Preempt{Nodes: []sim.NodeID{1}, By: faults.Duration(time.Second)}}}
 	config := runner.Config{Plan: plan, Choices: choice.Calm(0).Mode(), Decisions: new(choicelog.Recorder)}

@@ -40,7 +40,7 @@ func unsynced() {
 }
 
 func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
-	scenario := scenarios.New("unsynced", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("unsynced", func(w *sim.World) scenarios.Setup {
 		sim.Choose(w, "sync", true, false)
 		sim.Choose(w, "cache", 10, 20)
 		w.Machine("server", unsynced)
@@ -62,7 +62,7 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
-	}).Inner()
+	}))
 	result, err := scenario.Run(t.Context(), runner.Config{
 		Record: true, Choices: choice.Mode{Benign: true},
 		Overrides: []choice.Override{{Key: choice.Key{Domain: "settings", Subject: "sync"}, Value: 1}},
@@ -87,7 +87,7 @@ func TestReportShowsFilesAndSettingsButNoSegments(t *testing.T) {
 }
 
 func TestReportOfAPanicIsShort(t *testing.T) {
-	scenario := scenarios.New("panic", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("panic", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {
 			listener, _ := net.Listen("tcp", ":1")
 			c, _ := listener.Accept()
@@ -101,7 +101,7 @@ func TestReportOfAPanicIsShort(t *testing.T) {
 			io.Copy(c, c)
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	result, err := scenario.Run(t.Context(), runner.Config{Record: true, Choices: choice.Mode{Benign: true}})
 	if err != nil {
 		t.Fatal(err)
@@ -113,7 +113,7 @@ func TestReportOfAPanicIsShort(t *testing.T) {
 }
 
 func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
-	scenario := scenarios.New("sizes", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("sizes", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {
 			if _, err := os.Stat("/tmp/log"); err == nil {
 				panic("damaged")
@@ -127,7 +127,7 @@ func TestReportShowsSizesOfDamagedFiles(t *testing.T) {
 			select {}
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	result, err := scenario.Run(t.Context(), runner.Config{Record: true, Plan: faults.Plan{
 		{Fault: faults.PowerLoss{Lose: choice.Always}},
 		{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}},

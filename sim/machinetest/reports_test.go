@@ -23,7 +23,7 @@ import (
 func explained(t *testing.T, config runner.Config, build func(w *sim.World) scenarios.Setup) string {
 	t.Helper()
 	config.Record = true
-	result, err := scenarios.New("report", build).Inner().Run(t.Context(), config)
+	result, err := runner.Unwrap(scenarios.New("report", build)).Run(t.Context(), config)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -64,14 +64,14 @@ func addPayments(w *sim.World) { w.Machine("api", payments.Main) }
 
 // withPayments returns a scenario in which node 2 is a client of node 1.
 func withPayments(add func(*sim.World), client func(*sim.Process)) *runner.Scenario {
-	return scenarios.New("payments", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("payments", func(w *sim.World) scenarios.Setup {
 		add(w)
 		w.Go("client 1", func(p *sim.Process) {
 			p.Sleep(100 * time.Millisecond)
 			client(p)
 		})
 		return scenarios.Setup{Bound: 10 * time.Minute}
-	}).Inner()
+	}))
 }
 
 func runPayments(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
@@ -221,7 +221,7 @@ func TestStoryHasTheWritesBeforeACrash(t *testing.T) {
 
 // The server passes the read on, here to itself.
 func TestStoryOfAWrongOperationHasWhatItsServerAsks(t *testing.T) {
-	scenario := scenarios.New("register", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("register", func(w *sim.World) scenarios.Setup {
 		addPayments(w)
 		w.Go("client 1", func(p *sim.Process) {
 			p.Sleep(time.Second)
@@ -230,7 +230,7 @@ func TestStoryOfAWrongOperationHasWhatItsServerAsks(t *testing.T) {
 			op.OK(history.Output{Value: "never written", Found: true})
 		})
 		return scenarios.Setup{Check: scenarios.Linearizable(w, "register")}
-	}).Inner()
+	}))
 	contains(t, storyOf(t, scenario, faults.Plan{}), "GET /loop (x-ref: r1) -> 200 OK\n", "api to itself: HEAD /none -> 404 Not Found\n")
 }
 
@@ -244,7 +244,7 @@ func TestStoryOfAPanicHasItsRequest(t *testing.T) {
 }
 
 func TestStoryOfARefusedClient(t *testing.T) {
-	scenario := scenarios.New("refused", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("refused", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() { select {} })
 		w.Go("client 1", func(p *sim.Process) {
 			for do := (transport{"HTTP/1.1", 0}).connect(p, 0); do("GET", "/", "") == ""; {
@@ -252,7 +252,7 @@ func TestStoryOfARefusedClient(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	contains(t, storyOf(t, scenario, faults.Plan{}), "api refuses a connection from client 1: nothing listens on port 80 (", " times until T)")
 }
 

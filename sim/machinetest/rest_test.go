@@ -41,7 +41,7 @@ func (p *poller) after(delay time.Duration) bool {
 }
 
 func pollerService(promise web.Service, poll func(*poller), change func(*poller, *scenarios.Setup)) *runner.Scenario {
-	return scenarios.New("poller", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("poller", func(w *sim.World) scenarios.Setup {
 		p := &poller{world: w, interval: 100 * time.Millisecond}
 		w.Machine("api", func() {
 			p.restarted, p.lastPoll = w.Now(), w.Now()
@@ -59,7 +59,7 @@ func pollerService(promise web.Service, poll func(*poller), change func(*poller,
 			change(p, &setup)
 		}
 		return setup
-	}).Inner()
+	}))
 }
 
 func (p *poller) serve(out http.ResponseWriter, r *http.Request) {
@@ -321,7 +321,7 @@ func TestShrinkGoesBackToTheLastRealFailure(t *testing.T) {
 
 // Here each latency is needed, so no run is without thousands of choices.
 func TestUnfinishedShrinkHasASmallFile(t *testing.T) {
-	s := scenarios.New("chatty", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("chatty", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() { serveFunc(func(http.ResponseWriter, *http.Request) {}) })
 		w.Go("client", func(p *sim.Process) {
 			client := web.Client(p, time.Second)
@@ -332,7 +332,7 @@ func TestUnfinishedShrinkHasASmallFile(t *testing.T) {
 			p.Never("it is slow", p.Elapsed() > 500*time.Millisecond)
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	for _, runs := range []int{5, 12} {
 		shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1, Runs: runs}.Run(t.Context(), runner.Config{Seed: 1, Plan: faults.Plan{}})
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -46,7 +47,7 @@ func TestStoryHasTheCallOfARestartThatDestroysData(t *testing.T) {
 		},
 	} {
 		for _, logs := range []bool{true, false} { // without logs, all calls are in one line
-			scenario := scenarios.New("restart", func(w *sim.World) scenarios.Setup {
+			scenario := runner.Unwrap(scenarios.New("restart", func(w *sim.World) scenarios.Setup {
 				w.Machine("api", func() {
 					rebuildIndexes("early", logs)
 					destroy()
@@ -60,7 +61,7 @@ func TestStoryHasTheCallOfARestartThatDestroysData(t *testing.T) {
 					w.ViolateAbout("p7", "test", "", "p7 is gone")
 				})
 				return scenarios.Setup{}
-			}).Inner()
+			}))
 			crash := faults.Entry{At: 3 * time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 			story := storyOf(t, scenario, faults.Plan{crash})
 			contains(t, strings.Join(strings.Fields(story), " "), want)

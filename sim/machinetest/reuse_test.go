@@ -127,13 +127,13 @@ func TestFailureOfReusedProcessesAloneIsUnknown(t *testing.T) {
 func TestFailureOfAProgramRunsTwiceBeforeItIsShrunk(t *testing.T) {
 	defer child.Keep()()
 	var worlds []*sim.World
-	hunt := explore.Hunt{Seeds: 1, Workers: 1, Scenario: scenarios.New(t.TempDir(), func(w *sim.World) scenarios.Setup {
+	hunt := explore.Hunt{Seeds: 1, Workers: 1, Scenario: runner.Unwrap(scenarios.New(t.TempDir(), func(w *sim.World) scenarios.Setup {
 		worlds = append(worlds, w)
 		w.Go("a", func(p *sim.Process) {
 			p.Always("it works", errors.Join(p.Exec(binary("exit", "0")), p.Exec(binary("exit", "1"))) == nil)
 		})
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()}
+	}))}
 	report, err := hunt.Run(t.Context())
 	if err != nil || len(report.Failures) != 1 {
 		t.Fatalf("got %+v, %v", report, err)

@@ -10,6 +10,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/judge"
@@ -64,10 +65,10 @@ func TestSabotageOfMachines(t *testing.T) {
 			for checks && !ask() {
 			}
 		}
-		hunt := explore.Hunt{Seeds: 6, Scenario: scenarios.New("counter", func(w *sim.World) scenarios.Setup {
+		hunt := explore.Hunt{Seeds: 6, Scenario: runner.Unwrap(scenarios.New("counter", func(w *sim.World) scenarios.Setup {
 			w.MachineWith("counter", countConnections, sim.Command{Files: fstest.MapFS{"etc/counter": {Data: []byte("/count")}}})
 			return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Client: client, Clients: 1, Operations: 20}}
-		}).Inner()}
+		}))}
 		want := map[bool]judge.Reaction{true: judge.Noticed, false: judge.Missed}[checks]
 		for _, kind := range []sabotage.Kind{sabotage.Wipe, sabotage.Twice, sabotage.OldDisk, sabotage.Down} {
 			hunt.Sabotage = kind

@@ -26,7 +26,7 @@ import (
 
 // notesService returns a test of notes. Promise has the fields that are not calls, and may have others.
 func notesService(saving string, promise web.Service) *runner.Scenario {
-	return scenarios.New("notes", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("notes", func(w *sim.World) scenarios.Setup {
 		w.MachineWith("notes", func() { serveNotes(saving) }, sim.Command{})
 		s := promise
 		s.Login = web.Request("POST", "http://notes/login", "")
@@ -36,7 +36,7 @@ func notesService(saving string, promise web.Service) *runner.Scenario {
 			s.Read = web.Request("GET", "http://notes/notes/{created.id}", "")
 		}
 		return s.Setup(w)
-	}).Inner()
+	}))
 }
 
 var listNotes = web.Request("GET", "http://notes/notes", "")
@@ -181,7 +181,7 @@ func TestMistakeInACallShowsBeforeAnyFault(t *testing.T) {
 }
 
 func TestServiceMustServeAgain(t *testing.T) {
-	s := scenarios.New("read-only", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("read-only", func(w *sim.World) scenarios.Setup {
 		var texts []string
 		id := sim.NodeID(1)
 		w.Machine("notes", func() {
@@ -197,7 +197,7 @@ func TestServiceMustServeAgain(t *testing.T) {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 	plan := faults.Plan{{At: 3 * time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}}
 	r := mustRun(t, s, runner.Config{Seed: 1, Plan: plan})
 	contains(t, fmt.Sprint(r.Violations), "does not serve again after the faults, for 30s", "503 Service Unavailable `read-only`")
@@ -205,7 +205,7 @@ func TestServiceMustServeAgain(t *testing.T) {
 
 // A service that acknowledges new things and drops them is not one that is down.
 func TestLossAfterTheFaultsIsALoss(t *testing.T) {
-	s := scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("forgetful", func(w *sim.World) scenarios.Setup {
 		var texts []string
 		w.Machine("notes", func() {
 			panic(http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
@@ -217,7 +217,7 @@ func TestLossAfterTheFaultsIsALoss(t *testing.T) {
 			})))
 		})
 		return web.Service{Create: web.Request("PUT", "http://notes/{name}", ""), List: listNotes}.Setup(w)
-	}).Inner()
+	}))
 	r := mustRun(t, s, runner.Config{Seed: 1, Plan: crashOf(1, 0)})
 	contains(t, fmt.Sprint(r.Violations), "lost creation", "the creation of last1item was acknowledged")
 }

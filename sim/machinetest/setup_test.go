@@ -43,7 +43,7 @@ func huntSetup(t *testing.T, hunt explore.Hunt, change func(*setupTest)) (report
 	t.Helper()
 	counted := 0
 	hunt.Workers, hunt.Observe = 1, func(*runner.Result) { counted++ }
-	hunt.Scenario = scenarios.New("setup", func(w *sim.World) scenarios.Setup {
+	hunt.Scenario = runner.Unwrap(scenarios.New("setup", func(w *sim.World) scenarios.Setup {
 		f := &setupTest{firstTest{w: w, address: ":80", url: "http://kv/value", timeout: time.Second}, func() {}}
 		f.do = f.request
 		store := func(p *sim.Process) scenarios.Store { return firstStore{&f.firstTest, p} }
@@ -55,7 +55,7 @@ func huntSetup(t *testing.T, hunt explore.Hunt, change func(*setupTest)) (report
 		w.MachineWith("kv", func() { f.prepare(); f.serve() }, sim.Command{})
 		change(f)
 		return f.Setup
-	}).Inner()
+	}))
 	report, err := hunt.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -264,7 +264,7 @@ func TestProgramThatExitsUntilItsPeerIsUpHasItsUsualRun(t *testing.T) {
 		patient.withPatientClients()
 		return scenarios.Setup{Workload: patient.Workload, Faults: "calm", Span: 2 * time.Second}
 	}
-	scenario := scenarios.New("late", world).Inner()
+	scenario := runner.Unwrap(scenarios.New("late", world))
 	var hashes []sim.Hash
 	hunt := explore.Hunt{Scenario: scenario, Seeds: 1, Observe: func(r *runner.Result) { hashes = append(hashes, r.Hash) }}
 	report, err := hunt.Run(t.Context())

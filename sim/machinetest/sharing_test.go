@@ -306,12 +306,12 @@ func TestWaitingForTheMutexOfAMachineEndsTheRun(t *testing.T) {
 // untilDone runs a scenario in which a program must return.
 func untilDone(t *testing.T, program func()) *runner.Result {
 	t.Helper()
-	result, err := scenarios.New("done", func(w *sim.World) scenarios.Setup {
+	result, err := runner.Unwrap(scenarios.New("done", func(w *sim.World) scenarios.Setup {
 		var done atomic.Bool
 		w.Machine("server", func() { program(); done.Store(true) })
 		w.Go("observer", func(p *sim.Process) { p.Sleep(3 * time.Second); p.Always("done", done.Load()) }) //seedbed:allow a machine sets it
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner().Run(t.Context(), runner.Config{})
+	})).Run(t.Context(), runner.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -419,10 +419,10 @@ func TestWrongCommandsAreErrors(t *testing.T) {
 		"builds nothing": {Tags: "a"},
 		"NAME=value":     {Env: []string{"A"}},
 	} {
-		_, err := scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
+		_, err := runner.Unwrap(scenarios.New("wrong", func(w *sim.World) scenarios.Setup {
 			w.MachineWith("a", func() {}, c)
 			return scenarios.Setup{}
-		}).Inner().Run(t.Context(), runner.Config{})
+		})).Run(t.Context(), runner.Config{})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q", err, want)
 		}

@@ -33,7 +33,7 @@ const markVariable = "MARK"
 // fragile is a world whose client needs the server after the faults. The server listens after a delay, and never
 // again once it has restarted this many times.
 func fragile(restarts int, delay time.Duration) *runner.Scenario {
-	return scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("fragile", func(w *sim.World) scenarios.Setup {
 		if executor.Served() != "" { //seedbed:allow it does not change the run
 			os.WriteFile(os.Getenv(markVariable), nil, 0o666) //seedbed:allow it does not change the run
 		}
@@ -60,7 +60,7 @@ func fragile(restarts int, delay time.Duration) *runner.Scenario {
 			}
 		}
 		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Clients: 1, Client: client}}
-	}).Inner()
+	}))
 }
 
 func crashes(n int) (plan faults.Plan) {
@@ -159,7 +159,7 @@ func TestShrinkTellsSlowFromStuck(t *testing.T) {
 
 // The first crash only moves the write to the time of the second.
 func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
-	s := scenarios.New("halves", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("halves", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", func() {
 			if text, _ := os.ReadFile("/file"); string(text) == "half" {
 				panic("half a record")
@@ -174,7 +174,7 @@ func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
 			select {}
 		})
 		return scenarios.Setup{Span: time.Second, Faults: "crash"}
-	}).Inner()
+	}))
 	config := runner.Config{Choices: choice.Mode{Benign: true}, Plan: crashes(2)}
 	for config.Plan[1].At = 224456 * time.Microsecond; ; config.Plan[1].At += 20 * time.Microsecond {
 		if r, err := s.Run(t.Context(), config); err != nil || config.Plan[1].At > 226*time.Millisecond {

@@ -29,7 +29,7 @@ func storyOfPosts(t *testing.T, handle func(out http.ResponseWriter, body string
 }
 
 func posts(handle func(out http.ResponseWriter, body string), bodies ...string) *runner.Scenario {
-	return scenarios.New("posts", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("posts", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() {
 			os.ReadFile("/etc/api.conf")
 			os.ReadFile("/tmp/snapshot")
@@ -47,7 +47,7 @@ func posts(handle func(out http.ResponseWriter, body string), bodies ...string) 
 			})
 		}
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 }
 
 func replaceValue(body string) {
@@ -141,7 +141,7 @@ func TestStoryMarksTheAnswerThatShowsTheViolation(t *testing.T) {
 }
 
 func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
-	s := scenarios.New("late", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("late", func(w *sim.World) scenarios.Setup {
 		addPayments(w)
 		w.Machine("shop", func() {
 			client := http.Client{Transport: new(http.Transport), Timeout: time.Second}
@@ -156,13 +156,13 @@ func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
 			p.Always("nothing is charged", false)
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	story := storyOf(t, s, faults.Plan{{At: time.Second, For: 2 * time.Second, Fault: faults.Mute{Node: 2, Kinds: []string{"Segment"}}}})
 	contains(t, story, "api only now receives from shop: POST /charges", "shop sent it at T, and gave up at T")
 }
 
 func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
-	s := scenarios.New("set-up", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("set-up", func(w *sim.World) scenarios.Setup {
 		w.Machine("api", func() {
 			replaceValue("a")
 			time.Sleep(time.Hour)
@@ -173,7 +173,7 @@ func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
 			p.Always("it works", false)
 		})
 		return scenarios.Setup{}
-	}).Inner()
+	}))
 	contains(t, storyOf(t, s, faults.Plan{}), "(Not shown: 4 disk calls.)", "may or may not take effect\n")
 	crash := faults.Entry{At: time.Second, For: time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
 	contains(t, storyOf(t, s, faults.Plan{crash}), "api starts\n T api creates /tmp/a")
@@ -181,7 +181,7 @@ func TestStoryHasTheSetUpOfFilesOnlyIfTheyCanBeHarmed(t *testing.T) {
 
 // A library may open its files in many turns, with a pause in each.
 func TestStoryFoldsStartsAndProbes(t *testing.T) {
-	s := scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
 		var names []string
 		w.Machine("api", func() {
 			names = nil
@@ -198,7 +198,7 @@ func TestStoryFoldsStartsAndProbes(t *testing.T) {
 		setup := putAndList.Setup(w)
 		setup.Workload.Clients, setup.Workload.Operations = 1, 1
 		return setup
-	}).Inner()
+	}))
 	story := explain.Run(mustRun(t, s, runner.Config{Plan: crashOf(1, 4990*time.Millisecond), Record: true})).Story()
 	contains(t, story, "PUT /c1n1item", "api crashes", "api restarts (not shown: ", "start-up request")
 	if strings.Contains(story, "readiness probe") || strings.Count(story, "/page") > 25 || strings.Count(story, "\n") > 45 {

@@ -41,7 +41,7 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var counts []byte // of the last run
-			scenario := scenarios.New(name, func(w *sim.World) scenarios.Setup {
+			scenario := runner.Unwrap(scenarios.New(name, func(w *sim.World) scenarios.Setup {
 				counts = nil
 				add(w)
 				w.Go("client", func(p *sim.Process) {
@@ -55,7 +55,7 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 				})
 				without := faults.KindsExcept("place", "point", "crash", "reset", "loss")
 				return scenarios.Setup{Span: time.Second, Without: without}
-			}).Inner()
+			}))
 			hunt := explore.Hunt{Scenario: scenario, Strategy: "sweep", KeepGoing: true, Workers: 1}
 			report, err := hunt.Run(t.Context())
 			if err != nil {
@@ -92,11 +92,11 @@ func TestSweepOfAMachineAndOfAProgram(t *testing.T) {
 }
 
 func TestWatchingForASweepChangesNoRunOfAMachine(t *testing.T) {
-	scenario := scenarios.New("counter", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("counter", func(w *sim.World) scenarios.Setup {
 		w.Machine("counter", counter.Main)
 		ask := func(c *scenarios.Client) { c.Each(func(int) { c.Run(func() { askCounter() }) }) }
 		return scenarios.Setup{Span: time.Second, Workload: scenarios.Workload{Operations: 20, Client: ask}}
-	}).Inner()
+	}))
 	for seed := range uint64(30) {
 		var hashes [2]sim.Hash
 		for sweep := range hashes {

@@ -33,7 +33,7 @@ func TestEndings(t *testing.T) {
 		`{"at":"2s","for":"500ms","fault":"kill","nodes":[1]}`,
 		`{"at":"3s","fault":"upgrade","nodes":[1],"version":1,"every":"1s","grace":"300ms"}`,
 		`{"at":"4s","for":"100ms","fault":"stop","node":1,"grace":"300ms"}`)
-	r := mustRun(t, scenarios.New("endings", func(w *sim.World) scenarios.Setup {
+	r := mustRun(t, runner.Unwrap(scenarios.New("endings", func(w *sim.World) scenarios.Setup {
 		w.Program("a", binary("term", "fails"), binary("term", "hangs"))
 		job := w.Machine("job", func() {
 			time.Sleep(time.Second)
@@ -43,7 +43,7 @@ func TestEndings(t *testing.T) {
 		})
 		w.At(4*time.Second, func() { w.Kill(job) })
 		return scenarios.Setup{}
-	}).Inner(), runner.Config{Plan: plan})
+	})), runner.Config{Plan: plan})
 	equal(t, endingsOf((*sim.World)(r.World), 1), "0s to 1s: stop, exit status 1", "1.2s to 1.2s: crash, <nil>", "1.5s to 2s: kill, <nil>",
 		"2.5s to 3s: stop, exit status 1", "3s to 4.3s: kill, <nil>")
 	equal(t, endingsOf((*sim.World)(r.World), 2)[:2], "0s to 1s: exit, exit status 3", "1.5s to 2.5s: exit, <nil>")
@@ -58,7 +58,7 @@ func TestToolRunsOnTheDiskOfAServer(t *testing.T) {
 	} {
 		var output strings.Builder
 		var starts, code int
-		s := scenarios.New("tool", func(w *sim.World) scenarios.Setup {
+		s := runner.Unwrap(scenarios.New("tool", func(w *sim.World) scenarios.Setup {
 			output.Reset()
 			starts, code = 0, 0
 			id := w.Machine("db", func() {
@@ -77,7 +77,7 @@ func TestToolRunsOnTheDiskOfAServer(t *testing.T) {
 					code = exit.ExitCode()
 				}
 			}}}
-		}).Inner()
+		}))
 		r := mustRun(t, s, runner.Config{Plan: readPlan(t, `{"at":"1s","fault":"action","name":"backup"}`+plan)})
 		if r.Verdict != checkers.Holds || output.String() != "start 1" || starts != 2 || code != 7 {
 			t.Errorf("%s: got %v, output %q, %d starts, exit code %d", plan, r.Violations, output.String(), starts, code)
@@ -92,7 +92,7 @@ func TestSlowStart(t *testing.T) {
 		plan := readPlan(t, `{"at":"0s","fault":"slowstart","node":1,"rate":"100%","by":"1s"}`)
 		for want, plan := range map[bool]runner.Config{true: {Plan: plan, Seed: 1}, false: {Plan: plan[:0], Seed: 1}} {
 			refused := false
-			s := scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
+			s := runner.Unwrap(scenarios.New("slow start", func(w *sim.World) scenarios.Setup {
 				add(w, "server", "count")
 				w.Go("client", func(p *sim.Process) {
 					p.Sleep(50 * time.Millisecond)
@@ -104,7 +104,7 @@ func TestSlowStart(t *testing.T) {
 					refused = early != nil
 				})
 				return scenarios.Setup{}
-			}).Inner()
+			}))
 			r := mustRun(t, s, plan)
 			if r.Verdict != checkers.Holds || refused != want {
 				t.Errorf("%v: got %v, and refused is %v", r.Plan, r.Violations, refused)

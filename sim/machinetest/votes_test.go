@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
@@ -34,7 +35,7 @@ func (v *Voter) Vote(b Ballot, reply *Ballot) error {
 func (v *Voter) Beat(number int, _ *bool) error { return nil }
 
 func TestStoryHasTheVotesAmongHeartbeats(t *testing.T) {
-	s := scenarios.New("votes", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("votes", func(w *sim.World) scenarios.Setup {
 		var leaders atomic.Int32
 		w.Machine("voter", func() {
 			server := rpc.NewServer()
@@ -61,7 +62,7 @@ func TestStoryHasTheVotesAmongHeartbeats(t *testing.T) {
 			c.AwaitHeal()
 			c.Never("two leaders", leaders.Load() == 2)
 		}}}
-	}).Inner()
+	}))
 	story := storyOf(t, s, crashOf(1, 2*time.Second))
 	contains(t, story, "s1 to voter: Voter.Vote {Term:7 Candidate:1 Granted:false} -> {Term:7 Candidate:0 Granted:true}",
 		"s2 to voter: Voter.Vote {Term:7 Candidate:2 Granted:false} -> {Term:7 Candidate:0 Granted:true}")

@@ -27,7 +27,7 @@ import (
 
 // restarting returns a scenario whose server calls f with the number of its start, once it has been up for 400 ms.
 func restarting(f func(start int)) *runner.Scenario {
-	return scenarios.New("restarting", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("restarting", func(w *sim.World) scenarios.Setup {
 		starts := 0
 		w.Machine("server", func() {
 			starts++
@@ -36,7 +36,7 @@ func restarting(f func(start int)) *runner.Scenario {
 			select {}
 		})
 		return scenarios.Setup{Span: time.Second}
-	}).Inner()
+	}))
 }
 
 // While a machine runs, the process has its environment. A worker that inherited that would test another world.
@@ -67,7 +67,7 @@ func TestCommandsOfWorkersAreMadeBeforeAnyRun(t *testing.T) {
 func TestWorldIsNotBuiltInTheEnvironmentOfAnotherRunsMachine(t *testing.T) {
 	t.Setenv(markVariable, "of the test")
 	var missed atomic.Int32
-	scenario := scenarios.New("environment", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("environment", func(w *sim.World) scenarios.Setup {
 		for range 1000 { // so that other runs get their turn meanwhile
 			runtime.Gosched()
 			if os.Getenv(markVariable) != "of the test" {
@@ -80,7 +80,7 @@ func TestWorldIsNotBuiltInTheEnvironmentOfAnotherRunsMachine(t *testing.T) {
 			}
 		})
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	}).Inner()
+	}))
 	if _, err := (explore.Hunt{Scenario: scenario, Workers: 8, Seeds: 30}).Run(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -96,14 +96,14 @@ func TestWorkerCleansUpWhenItsHuntEnds(t *testing.T) {
 		t.Setenv(markVariable, filepath.Join(t.TempDir(), "mark"))
 	}
 	mark := os.Getenv(markVariable)
-	scenario := scenarios.New("endless", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("endless", func(w *sim.World) scenarios.Setup {
 		if served {
 			os.WriteFile(mark+".began", nil, 0) //seedbed:allow it does not change the run
 			<-w.Context().Done()                //seedbed:allow only the end of the hunt ends this run
 		}
 		w.Machine("server", unsynced)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	}).Inner()
+	}))
 	if served {
 		t.Cleanup(func() { os.WriteFile(mark, []byte("cleaned up"), 0o666) })
 		if err := executor.Serve(t.Context(), scenario); err != nil {
@@ -200,10 +200,10 @@ func TestHuntReportsASpinningSeedForWhichAnotherWaits(t *testing.T) {
 	if !inOwnProcess(t) {
 		return
 	}
-	scenario := scenarios.New("spinning", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("spinning", func(w *sim.World) scenarios.Setup {
 		w.Machine("server", spinForEver)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	}).Inner()
+	}))
 	report, err := explore.Hunt{Scenario: scenario, Workers: 2, Seeds: 2, StuckAfter: time.Second}.Run(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -237,7 +237,7 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		os.ReadFile(mayFail)
 	})
 	letWorkerFail := sync.OnceFunc(func() { os.WriteFile(mayFail, nil, 0o666) })
-	scenario := scenarios.New("unconfirmed", func(w *sim.World) scenarios.Setup {
+	scenario := runner.Unwrap(scenarios.New("unconfirmed", func(w *sim.World) scenarios.Setup {
 		server := func() { select {} }
 		_, notBegun := os.Stat(began) //seedbed:allow it only orders the runs
 		switch {
@@ -250,7 +250,7 @@ func TestHuntNotesAFailureThatASpinningSeedKeepsUnconfirmed(t *testing.T) {
 		}
 		w.Machine("server", server)
 		return scenarios.Setup{Span: time.Second, Faults: "calm"}
-	}).Inner()
+	}))
 	if served {
 		if err := executor.Serve(t.Context(), scenario); err != nil {
 			t.Fatal(err)

@@ -38,7 +38,7 @@ func TestCCodeSeesTheSimulation(t *testing.T) {
 
 func TestCCodeUsesTheNetwork(t *testing.T) {
 	var output strings.Builder
-	r := mustRun(t, scenarios.New("network", func(w *sim.World) scenarios.Setup {
+	r := mustRun(t, runner.Unwrap(scenarios.New("network", func(w *sim.World) scenarios.Setup {
 		output.Reset()
 		w.Machine("peer", func() {
 			listener, _ := net.Listen("tcp", ":80")
@@ -50,7 +50,7 @@ func TestCCodeUsesTheNetwork(t *testing.T) {
 		c.Stdout = &output
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner(), runner.Config{})
+	})), runner.Config{})
 	expect(t, r, checkers.Holds, "")
 	if output.String() != "y\n" {
 		t.Errorf("got %q, want the answer of the peer", &output)
@@ -67,8 +67,8 @@ func TestWhatCCodeMustNotDo(t *testing.T) {
 }
 
 func server(c sim.Command) *runner.Scenario {
-	return scenarios.New("server", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("server", func(w *sim.World) scenarios.Setup {
 		w.Program("server", c)
 		return scenarios.Setup{Faults: "calm"}
-	}).Inner()
+	}))
 }

@@ -34,10 +34,10 @@ func compile(t *testing.T, pattern string, flags ...string) string {
 
 // client returns the world in which a command runs once.
 func client(c sim.Command) *runner.Scenario {
-	return scenarios.New("client", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("client", func(w *sim.World) scenarios.Setup {
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm", Bound: time.Hour}
-	}).Inner()
+	}))
 }
 
 func mustRun(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Result {
@@ -53,12 +53,12 @@ func mustRun(t *testing.T, s *runner.Scenario, config runner.Config) *runner.Res
 func outputOf(t *testing.T, c sim.Command, seed uint64) string {
 	t.Helper()
 	var output strings.Builder
-	r := mustRun(t, scenarios.New("client", func(w *sim.World) scenarios.Setup {
+	r := mustRun(t, runner.Unwrap(scenarios.New("client", func(w *sim.World) scenarios.Setup {
 		output.Reset()
 		c.Stdout = &output
 		w.ClientProgram("client", c)
 		return scenarios.Setup{Faults: "calm", Bound: time.Hour}
-	}).Inner(), runner.Config{Seed: seed})
+	})), runner.Config{Seed: seed})
 	expect(t, r, checkers.Holds, "")
 	return output.String()
 }

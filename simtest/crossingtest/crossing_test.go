@@ -33,7 +33,7 @@ type trial struct {
 
 func newTrial(t *testing.T, field string, hasField bool) *trial {
 	w := &witness{path: filepath.Join(t.TempDir(), "observations")}
-	return &trial{t, field, w, scenarios.New(scenarioID, world(field, hasField, w)).Inner()}
+	return &trial{t, field, w, runner.Unwrap(scenarios.New(scenarioID, world(field, hasField, w)))}
 }
 
 const scenarioID = "ring"

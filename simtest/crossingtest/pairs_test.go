@@ -52,7 +52,7 @@ func (p pair) build(v variant) func(*sim.World) scenarios.Setup {
 }
 
 func (p pair) scenario(v variant) *runner.Scenario {
-	return scenarios.New(scenarioID, p.build(v)).Inner()
+	return runner.Unwrap(scenarios.New(scenarioID, p.build(v)))
 }
 
 // verdict returns the right one for a variant.

@@ -26,7 +26,7 @@ func BenchmarkHunts(b *testing.B) {
 	const limit = 90 * time.Second
 	garbage.CollectRarely()
 	var seen *Evidence
-	s := scenarios.New("limits", world(&seen)).Inner()
+	s := runner.Unwrap(scenarios.New("limits", world(&seen)))
 	hunt := func(from uint64) time.Duration {
 		for seed, began := from, cpuTime(b); cpuTime(b)-began < limit; seed++ {
 			r, err := executor.Run(b.Context(), s, runner.Config{Seed: seed})

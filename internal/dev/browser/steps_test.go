@@ -23,7 +23,7 @@ func openFlaw(t *testing.T, name string) (runTab, *explain.Explanation) {
 	var scenario *runner.Scenario
 	for _, f := range published.All {
 		if f.Name == name {
-			scenario = scenarios.New(name, f.Flawed).Inner()
+			scenario = runner.Unwrap(scenarios.New(name, f.Flawed))
 		}
 	}
 	repro, err := store.OpenRepro("../../../examples/flaws/testdata/" + name + ".repro.json")

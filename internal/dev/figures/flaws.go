@@ -7,6 +7,7 @@ import (
 	"regexp"
 
 	"seedbed.example/examples/flaws"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/scenarios"
 )
 
@@ -22,12 +23,12 @@ func publishedFlaws(ctx context.Context, b budget, match string) (string, error)
 		if !wanted.MatchString(flaw.Name) {
 			continue
 		}
-		flawed := scenarios.New(flaw.Name, flaw.Flawed).Inner()
+		flawed := runner.Unwrap(scenarios.New(flaw.Name, flaw.Flawed))
 		found, err := b.take(samplerOf(ctx, flawed, ""))
 		if err != nil {
 			return rows.String(), err
 		}
-		fixed := scenarios.New(flaw.Name, flaw.Fixed).Inner()
+		fixed := runner.Unwrap(scenarios.New(flaw.Name, flaw.Fixed))
 		control, err := b.take(samplerOf(ctx, fixed, ""))
 		if err != nil {
 			return rows.String(), err

@@ -51,8 +51,8 @@ func reportSizes(ctx context.Context, from uint64, match string) (string, error)
 			continue
 		}
 		const mostRuns = 10_000
-		hunt := explore.Hunt{Scenario: scenarios.New(flaw.Name, flaw.Flawed).Inner(), From: from, Seeds: mostRuns}
-		size, err := measureReport(ctx, hunt, scenarios.New(flaw.Name, flaw.Fixed).Inner())
+		hunt := explore.Hunt{Scenario: runner.Unwrap(scenarios.New(flaw.Name, flaw.Flawed)), From: from, Seeds: mostRuns}
+		size, err := measureReport(ctx, hunt, runner.Unwrap(scenarios.New(flaw.Name, flaw.Fixed)))
 		if errors.Is(err, errNoFailure) {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/replayer"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/scenarios"
@@ -53,7 +54,7 @@ func stillFails(t *testing.T, world func(w *sim.World) scenarios.Setup, file str
 	if repro.Violation == nil {
 		t.Fatalf("%s has no violation", file)
 	}
-	replay, err := replayer.Exact(t.Context(), repro, scenarios.New(repro.Scenario, world).Inner(), testing.Verbose())
+	replay, err := replayer.Exact(t.Context(), repro, runner.Unwrap(scenarios.New(repro.Scenario, world)), testing.Verbose())
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}

@@ -27,7 +27,7 @@ func IgnoredSyncs(t *testing.T, world func(w *sim.World) scenarios.Setup) {
 			faults.Inject(w, w.Servers(), crashes(w.Servers(), cmp.Or(setup.Span, 5*time.Second), ignored))
 			return setup
 		})
-		result, err := executor.Run(t.Context(), scenario.Inner(), runner.Config{Seed: seed})
+		result, err := executor.Run(t.Context(), runner.Unwrap(scenario), runner.Config{Seed: seed})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -38,7 +38,7 @@ func firstDeepFailure(t *testing.T, s *runner.Scenario, runs uint64) *runner.Res
 // Timed faults find these once in many thousands of runs, or never.
 func TestDeepFlawsAreFoundAndShrinkToPlainFaults(t *testing.T) {
 	for name, runs := range map[string]uint64{"raft-membership": 800, "vr-state-transfer": 3000, "redlock-late-write": 600} {
-		s := scenarios.New(name, flawedWorld(name)).Inner()
+		s := runner.Unwrap(scenarios.New(name, flawedWorld(name)))
 		found := firstDeepFailure(t, s, runs)
 		if found == nil {
 			t.Fatalf("%s holds in %d runs", name, runs)
@@ -58,7 +58,7 @@ func TestDeepFlawsAreFoundAndShrinkToPlainFaults(t *testing.T) {
 
 func TestFailureThatNeedsALongDelayNamesTheSettingThatRulesItOut(t *testing.T) {
 	world := flawedWorld("redlock-late-write")
-	s := scenarios.New("unbounded", world).Inner()
+	s := runner.Unwrap(scenarios.New("unbounded", world))
 	shrunk, err := shrinker.Shrink{Scenario: s}.From(t.Context(), firstDeepFailure(t, s, 600))
 	if err != nil {
 		t.Fatal(err)
@@ -74,18 +74,18 @@ func TestFailureThatNeedsALongDelayNamesTheSettingThatRulesItOut(t *testing.T) {
 		t.Errorf("the report does not name the setting:\n%s", report)
 	}
 
-	bounded := scenarios.New("bounded", func(w *sim.World) scenarios.Setup {
+	bounded := runner.Unwrap(scenarios.New("bounded", func(w *sim.World) scenarios.Setup {
 		setup := world(w)
 		setup.MaxDelay = time.Second
 		return setup
-	}).Inner()
+	}))
 	if r := firstDeepFailure(t, bounded, 600); r != nil {
 		t.Errorf("seed %d fails with a bound far below the lease", r.Config.Seed)
 	}
 }
 
 func TestSweepAppendsToATornRecord(t *testing.T) {
-	s := scenarios.New("snaplog", flawedWorld("snaplog-torn-tail")).Inner()
+	s := runner.Unwrap(scenarios.New("snaplog", flawedWorld("snaplog-torn-tail")))
 	run := func(config runner.Config) *runner.Result {
 		result, err := s.Run(t.Context(), config)
 		if err != nil {

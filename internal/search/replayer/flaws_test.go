@@ -23,11 +23,11 @@ func storedFailure(t testing.TB, flaw string) *store.Repro {
 func TestStoredFailureOfEachFlawPassesOnlyWithItsFix(t *testing.T) {
 	for _, flaw := range flaws.All {
 		repro := storedFailure(t, flaw.Name)
-		flawed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Flawed).Inner())
+		flawed := renew(t, repro, runner.Unwrap(scenarios.New(repro.Scenario, flaw.Flawed)))
 		if flawed.Result.Verdict != checkers.Violated {
 			t.Errorf("%s: with the flaw, the file %s", flaw.Name, flawed.Conclusion())
 		}
-		fixed := renew(t, repro, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
+		fixed := renew(t, repro, runner.Unwrap(scenarios.New(repro.Scenario, flaw.Fixed)))
 		if !fixed.Passes() {
 			t.Errorf("%s: with the fix, got %s %v %s", flaw.Name, fixed.Result.Verdict, fixed.Result.Violations, fixed.Result.Reason)
 		}
@@ -39,7 +39,7 @@ func BenchmarkFixedFailures(b *testing.B) {
 	var fixed []*runner.Scenario
 	for _, flaw := range flaws.All {
 		repro := storedFailure(b, flaw.Name)
-		repros, fixed = append(repros, repro), append(fixed, scenarios.New(repro.Scenario, flaw.Fixed).Inner())
+		repros, fixed = append(repros, repro), append(fixed, runner.Unwrap(scenarios.New(repro.Scenario, flaw.Fixed)))
 	}
 
 	b.Run("100 seeds", func(b *testing.B) {

@@ -77,7 +77,7 @@ func TestFailureWithZerosFollowsAChangeOfTiming(t *testing.T) {
 		repro.Plan[i].At = repro.Plan[i].At * 9 / 10
 	}
 	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "vr-state-transfer" })
-	replay := renew(t, repro, scenarios.New(repro.Scenario, flaws.All[i].Flawed).Inner())
+	replay := renew(t, repro, runner.Unwrap(scenarios.New(repro.Scenario, flaws.All[i].Flawed)))
 	if replay.Renewal == "" || replay.Result.Config.Choices == repro.Choices {
 		t.Errorf("the file %s, with the choices %v", replay.Summary(repro), replay.Result.Config.Choices)
 	}

@@ -14,7 +14,7 @@ import (
 // Each restart of a server costs many messages, and so would fewer operations exceed the budget.
 func TestBudgetKeepsItsOperations(t *testing.T) {
 	const operations = 12
-	s := scenarios.New("restarts", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("restarts", func(w *sim.World) scenarios.Setup {
 		for _, peer := range []sim.NodeID{2, 1} {
 			starts := 0
 			w.Serve("server", func(p *sim.Process) {
@@ -43,7 +43,7 @@ func TestBudgetKeepsItsOperations(t *testing.T) {
 				op.OK("pong")
 			})
 		}}}
-	}).Inner()
+	}))
 	failures := 0
 	for seed := range uint64(30) {
 		r, err := s.Run(t.Context(), runner.Config{Seed: seed, Mixed: true, Parameters: map[string]string{"operations": "12"}})

@@ -26,7 +26,7 @@ func run(t testing.TB, s *runner.Scenario, config runner.Config) *runner.Result 
 func TestNoListFailsCorrectCode(t *testing.T) {
 	correct := bundled.All()
 	for _, flaw := range flaws.All {
-		correct = append(correct, scenarios.New(flaw.Name, flaw.Fixed).Inner())
+		correct = append(correct, runner.Unwrap(scenarios.New(flaw.Name, flaw.Fixed)))
 	}
 	for _, s := range correct {
 		t.Run(s.ID, func(t *testing.T) {

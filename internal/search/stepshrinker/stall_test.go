@@ -110,7 +110,7 @@ func TestListHasOnlyTheEffectsOfItsPlan(t *testing.T) {
 func TestStoredStallsGetLists(t *testing.T) {
 	stored := make(map[string]*runner.Scenario) // by the paths of their failures
 	for _, flaw := range flaws.All {
-		stored["../../../examples/flaws/testdata/"+flaw.Name] = scenarios.New(flaw.Name, flaw.Flawed).Inner()
+		stored["../../../examples/flaws/testdata/"+flaw.Name] = runner.Unwrap(scenarios.New(flaw.Name, flaw.Flawed))
 	}
 	for _, s := range bundled.All() {
 		for _, m := range s.Mistakes {

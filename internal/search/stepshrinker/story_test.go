@@ -103,7 +103,7 @@ func TestListIsPlayedBeforeItIsKept(t *testing.T) {
 
 func TestListHasALateStartBesideOtherCrashes(t *testing.T) {
 	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "kafka-kip101" })
-	s := scenarios.New("kafka", flaws.All[i].Flawed).Inner()
+	s := runner.Unwrap(scenarios.New("kafka", flaws.All[i].Flawed))
 	found, err := explore.Hunt{Scenario: s, Config: runner.Config{Mixed: true}, From: 7_000_009, Seeds: 1}.Run(t.Context())
 	if err != nil || len(found.Failures) == 0 {
 		t.Fatalf("the seed does not fail: %v", err)

@@ -89,7 +89,7 @@ func TestListWithALateWriteNamesMaxDelay(t *testing.T) {
 		t.Fatal(err)
 	}
 	flaw := flaws.All[slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == name })]
-	_, story := listedStory(t, scenarios.New(name, flaw.Flawed).Inner(), repro.Config())
+	_, story := listedStory(t, runner.Unwrap(scenarios.New(name, flaw.Flawed)), repro.Config())
 	for _, want := range []string{"the network delays Put from client 1 to store", "[needed fault F1]", "set Setup.MaxDelay"} {
 		if !strings.Contains(story, want) {
 			t.Errorf("want %q in\n%s", want, story)

@@ -136,7 +136,7 @@ func TestOvertakenMessageIsACause(t *testing.T) {
 
 func TestLossesToSeveralPeersAreTestedTogether(t *testing.T) {
 	i := slices.IndexFunc(flaws.All, func(f flaws.Flaw) bool { return f.Name == "threepc-timeout" })
-	s := scenarios.New("threepc", flaws.All[i].Flawed).Inner()
+	s := runner.Unwrap(scenarios.New("threepc", flaws.All[i].Flawed))
 	plan := faults.Plan{{For: time.Second, Fault: faults.Loss{Rate: choice.Always, Kinds: []string{"PreCommit", "Outcome"}}}}
 	_, story := listedStory(t, s, runner.Config{Plan: plan})
 	if !strings.Contains(story, "the network loses PreCommit from coordinator to a and b") {
