@@ -10,11 +10,12 @@ const (
 	Unknown  Verdict = "unknown" // the check found no violation, but could not decide
 )
 
-// A Violation is a property that does not hold, as a checker found it.
+// A Violation is a property that does not hold, as a checker found it. Checker is the name of the checker, such as
+// "linearizability", and Message says what is wrong.
 type Violation struct {
-	Checker string `json:"checker"`        // what found it, such as "linearizability"
+	Checker string `json:"checker"`
 	Kind    string `json:"kind,omitempty"` // which of the checker's properties, if it has several
-	Message string `json:"message"`        // what is wrong
+	Message string `json:"message"`
 	// About is the name of what the violation is about, such as a key or a saga, as
 	// log messages and operations mention it; "" if there is none.
 	About string `json:"-"`

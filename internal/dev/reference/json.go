@@ -139,7 +139,8 @@ func (c *schema) link(t *types.Named) string {
 	if p == "engine" { // users know its types from its face
 		p = "sim"
 	}
-	if p != "cli" && !strings.Contains(t.Obj().Pkg().Path(), "/search/") {
+	isStage := strings.Contains(t.Obj().Pkg().Path(), "/search/") && !slices.Contains([]string{"explore", "doctor", "vet", "whatif"}, p)
+	if p != "cli" && !isStage {
 		name = p + " " + name
 	} else if t.Obj().Name() == "finding" { // findingObject is that of a fleet
 		name = "vet finding"

@@ -26,7 +26,7 @@ func loadSource() (*source, error) {
 		"./models", "./internal/core/engine", "./internal/run/runner", "./sim/...", "./protocols/mistake", "./internal/teach/grading",
 		"./internal/run/faults", "./internal/plugin/watch/...", "./internal/plugin/record/...", "./internal/plugin/conduct/...", "./internal/run/sabotage",
 		"./internal/histories/historyfile", "./internal/base/...",
-		"./internal/report/...", "./internal/search/...", "./internal/gotest/...", "./internal/histories/historycheck")
+		"./internal/report/...", "./internal/search/...", "./internal/gotest/...", "./internal/histories/historycheck", "./internal/teach/zoo")
 	if err != nil {
 		return nil, err
 	}
