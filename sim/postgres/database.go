@@ -35,10 +35,9 @@ type Database struct {
 	log         log
 	unsimulated []string // what the run has used of the real computer
 
-	faults       faults
-	invariants   []invariant
-	unchecked    bool // they have not been checked since the last commit
-	transactions []*host.Transaction
+	faults     faults
+	invariants []invariant
+	unchecked  bool // they have not been checked since the last commit
 }
 
 // Add adds a server to a world, and starts it. The URL is the one that its clients use, such as
@@ -101,9 +100,6 @@ func (d *Database) ID() sim.NodeID { return d.id }
 
 // A hosted implements [host.Database].
 type hosted struct{ *Database }
-
-// Transactions implements [host.Database].
-func (d hosted) Transactions() []*host.Transaction { return d.transactions }
 
 // Version implements [host.Database].
 func (d hosted) Version() string { return d.version }

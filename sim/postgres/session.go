@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/internal/realcode/pgwire"
 	"seedbed.example/internal/realcode/tcp"
@@ -74,10 +74,10 @@ type currentCommit struct {
 
 // sessionNotes is what a recorded run keeps of a session.
 type sessionNotes struct {
-	transcript  *pgwire.Transcript // nil unless the run is recorded
-	transaction *host.Transaction  // nil between two
-	waitedFor   string             // as last noted
-	advisory    []string           // the keys of the advisory locks that it had after its last request, if the run is recorded
+	transcript  *pgwire.Transcript   // nil unless the run is recorded
+	transaction *traffic.Transaction // nil between two
+	waitedFor   string               // as last noted
+	advisory    []string             // the keys of the advisory locks that it had after its last request, if the run is recorded
 }
 
 // A timeout of a backend ends on the monotonic clock, so that a jump of the wall clock does not keep a lock for long.

@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/chart"
 	pages "seedbed.example/internal/report/page"
 	"seedbed.example/internal/run/runner"
@@ -231,7 +231,7 @@ func TestStatementsAreArrows(t *testing.T) {
 	scenario := runner.New("sql", func(w *sim.World) runner.Setup {
 		database := w.AddNode("database", func() sim.Node { return new(teller) })
 		w.Go("api", func(p *sim.Process) {
-			(*engine.World)(w).Note(int(database), int(p.ID()), host.SQL, "api (session 1): select 1")
+			(*engine.World)(w).Note(int(database), int(p.ID()), traffic.SQL, "api (session 1): select 1")
 		})
 		return runner.Setup{Faults: "calm"}
 	})

@@ -1,5 +1,7 @@
 // Package record is the observer that fills in the trace of a recorded run. The engine notes which events there were, and
 // this package what they mean: the contents of messages, the states of nodes, what they print, and the lines of their code.
+//
+// Real code adds what only it can know, such as its [traffic.Log], so that reports need nothing but the [Recorder].
 package record
 
 import (
@@ -9,6 +11,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record/sketch"
+	"seedbed.example/internal/plugin/record/traffic"
 )
 
 // A Recorder has what reports need of one run, besides its trace.
@@ -16,6 +19,11 @@ type Recorder struct {
 	*engine.World
 	Sketches *sketch.Recording // the pictures of the cluster; nil if the run is not recorded
 	Facts    Facts
+
+	// Real code fills these in. They are empty in a world of nodes.
+	Traffic      traffic.Log
+	DiskWaits    []*simdisk.Wait // of programs
+	MissingFiles []MissingFile
 
 	// The runner sets these: see surroundings.Run.
 	Output  *console.Diversion

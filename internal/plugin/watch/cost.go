@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/tcp"
 )
 
 // SetCost is sim.World.SetCost, which has its documentation.
@@ -18,9 +17,7 @@ func SetCost(w *engine.World, id engine.NodeID, cost time.Duration, kinds []stri
 		if e.Actor != server {
 			return false
 		}
-		segment, isTCP := e.Packet.Message.(*tcp.Segment)
-		isForKernel := isTCP && len(segment.Data) == 0
-		if !isForKernel && (len(kinds) == 0 || slices.ContainsFunc(kinds, e.Packet.Kind.Both().Is)) {
+		if !isForKernel(e.Packet.Message) && (len(kinds) == 0 || slices.ContainsFunc(kinds, e.Packet.Kind.Both().Is)) {
 			server.Charge(cost)
 		}
 		return false

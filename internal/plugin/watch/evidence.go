@@ -8,7 +8,6 @@ import (
 	"seedbed.example/internal/core/checklog"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
-	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim/history"
 )
 
@@ -66,8 +65,7 @@ func (x *Examination) noteAnswer(sender *engine.Actor, p *engine.Packet) {
 	if sender.Client != 0 || x.world.Client(p.To) == 0 {
 		return
 	}
-	segment, ok := p.Message.(*tcp.Segment)
-	if !ok || len(segment.Data) > 0 {
+	if !isForKernel(p.Message) {
 		x.answered = true
 		x.stopAnswers()
 	}

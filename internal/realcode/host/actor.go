@@ -25,7 +25,6 @@ type actor struct {
 	mayExit  bool      // see [Host.ExpectStarts]
 
 	overruns []overrun
-	remains  *remains // see keptRemains
 
 	// Its faults.
 	lookups     lookups // of its name

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/realcode/subnet"
 	"seedbed.example/internal/realcode/tcp"
 )
@@ -20,9 +21,6 @@ const (
 	Silent                           // they are lost
 	Unreachable                      // they are lost, and attempts to connect fail with EHOSTUNREACH
 )
-
-// Stale is the name of the trace event in which a machine uses a former address or a dead connection.
-const Stale = "stale"
 
 // addresses are the changes of address in a world. No address is given out twice.
 type addresses struct {
@@ -176,7 +174,7 @@ func (a *actor) reach(ip netip.Addr) netip.Addr {
 	case a.Client != 0 || a.api != nil: // the test's own code need not look a name up again
 		return current.Like(ip)
 	case address != current && server != a && w.Trace() != nil:
-		a.NoteEffect(Stale, fmt.Sprintf("connects to %v, the former address of %s", address.V4(), server.Name))
+		a.NoteEffect(traffic.Stale, fmt.Sprintf("connects to %v, the former address of %s", address.V4(), server.Name))
 	}
 	return ip
 }
@@ -211,7 +209,7 @@ func (w *Host) dropsAtFormerAddress(ref uint32) bool {
 		receiver.resetAt(g)
 	case w.Trace() != nil && len(g.Data) > 0:
 		w.SetCause(p.Sent)
-		sender.NoteEffect(Stale, fmt.Sprintf("sends in vain on its connection to %v, the former address of %s",
+		sender.NoteEffect(traffic.Stale, fmt.Sprintf("sends in vain on its connection to %v, the former address of %s",
 			subnet.Of(to.Addr()).V4(), receiver.Name))
 	}
 	return true

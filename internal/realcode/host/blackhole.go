@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/realcode/tcp"
 )
 
@@ -87,7 +88,7 @@ func (w *Host) dropsInBlackhole(ref uint32) bool {
 	g, sender := p.Message.(*tcp.Segment), w.actor(p.From)
 	if w.Trace() != nil && len(g.Data) > 0 && isEphemeral(g.From) && sender.Client == 0 {
 		w.SetCause(p.Sent)
-		sender.NoteEffect(Stale, "sends in vain on its dead connection to "+w.Name(p.To))
+		sender.NoteEffect(traffic.Stale, "sends in vain on its dead connection to "+w.Name(p.To))
 	}
 	return true
 }

@@ -1,12 +1,12 @@
 package host
 
 import (
-	"net/netip"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/remains"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/tcp"
 )
@@ -39,35 +39,11 @@ type Database interface {
 	Identity() string
 	// Dump ends all sessions, and returns what is committed as SQL.
 	Dump() ([]byte, error)
-	// Transactions returns those of a recorded run, in the order in which they began.
-	Transactions() []*Transaction
 	// End is called by sim.World.End.
 	End()
 	// Close is called when the world is closed. It reports whether the run must be repeated: see sim.World.Repeat.
 	Close() (again bool)
 }
-
-// A Transaction is what one session has done from a BEGIN to its end, or in one request outside of such a block.
-type Transaction struct {
-	Events     []uint64       // of the trace, each of them a note with the name [SQL]
-	Statements []Statement    // one for each event
-	Client     netip.AddrPort // the other end of its connection
-	Session    int            // 0 if it was refused
-	Standby    bool           // the session is one of an old primary, after a failover
-	Wrote      bool           // it has changed or locked rows
-	Troubled   bool           // it has waited for a lock, failed, or lost its connection
-}
-
-// A Statement is one of SQL, or something else that has happened to a session. Its texts are not abridged.
-type Statement struct {
-	SQL      string // with the values of its parameters; "" if it is none
-	Outcome  string // such as "-> UPDATE 1" or "waits for a row"
-	Troubled bool   // it has waited for a lock, failed, or lost its connection
-	Frees    bool   // it is the end of a session whose locks others can take now
-}
-
-// SQL is the name of the notes of a database.
-const SQL = "sql"
 
 // Prepare makes this a world with machines, and calls f, which may take long. After an error the world can't run.
 func (w *Host) Prepare(f func() error) {
@@ -122,6 +98,19 @@ func (w *Host) endDatabases() {
 	for _, a := range w.actors() {
 		if a.database != nil {
 			a.database.End()
+		}
+	}
+}
+
+// keepDumps adds those of the databases to the remains of the run, if it keeps any. It is called before they are closed.
+func (w *Host) keepDumps() {
+	for _, a := range w.actors() {
+		if a.database == nil {
+			continue
+		}
+		kept := remains.Of(w.World, a.ID())
+		if kept != nil {
+			kept.Dump, kept.Err = a.database.Dump()
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/assertion"
@@ -19,6 +20,7 @@ import (
 	"seedbed.example/internal/realcode/requests"
 	"seedbed.example/internal/run/guests"
 	"seedbed.example/internal/run/surroundings"
+	"seedbed.example/sim/choice"
 )
 
 // A Host is what a world knows of its real code. Every world has one.
@@ -51,22 +53,26 @@ type Host struct {
 	sdk          sdk
 
 	locations callstack.Locations // of system calls
-	requests  *requests.Recorder  // nil unless the run is recorded and has machines
-	recorded  recorded
+
+	// What a recorded run needs.
+	recorder *record.Recorder      // nil unless the run is recorded
+	requests *requests.Recorder    // nil unless it also has machines
+	tapped   []tappedSegment       // of the connections to databases
+	offers   map[choice.Key]uint64 // the number of choices about each fault that a machine offers; Index is 0 in the keys
 }
 
-// Start gives a new world its host, after [watch.Start] and [life.Start].
+// Start gives a new world its host, after [watch.Start], [record.Start] and [life.Start].
 func Start(w *engine.World) *Host {
 	h := &Host{World: w, Examined: watch.Examined(w), surroundings: surroundings.Of(w)}
 	w.Attach(h)
 	guests.Attach(w, guests.Host{Supervisor: h, Witness: h, Shortcuts: h})
-	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.DiskCrashed | engine.Faulted | engine.Violating |
-		engine.Finishing | engine.Closed)
+	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.Faulted | engine.Violating | engine.Finishing | engine.Closed)
 	if assertion.Active() {
 		h.listenToSDK()
 		h.subscribe(engine.Closing)
 	}
 	if w.Trace() != nil {
+		h.recorder = record.Of(w)
 		w.Observe(engine.Sent, engine.ObserverFunc(h.notePacket))
 	}
 	return h
@@ -106,8 +112,6 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 			a.noteDeath(e)
 		}
 		a.releaseAddress()
-	case engine.DiskCrashed:
-		w.actor(e.Actor.ID()).keepCrashedDisk(e.Time)
 	case engine.Faulted:
 		w.starts.faulted = w.starts.faulted || e.Name != ""
 	case engine.Violating:
@@ -127,7 +131,8 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 // close is called when the programs of the world have ended.
 func (w *Host) close() {
 	w.endMachines()
-	w.keepRemains()
+	w.finishTraffic()
+	w.keepDumps()
 	w.closeDatabases()
 	if w.releaseChildren != nil {
 		w.releaseChildren()

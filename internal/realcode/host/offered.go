@@ -1,7 +1,6 @@
 package host
 
 import (
-	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/sim/choice"
@@ -30,30 +29,20 @@ func (a *actor) noteOffer(name string, occurs bool) {
 		return
 	}
 	topic := choice.Key{Domain: "buggify", Subject: a.Name + " " + name}
-	if w.recorded.offers == nil {
-		w.recorded.offers = make(map[choice.Key]uint64)
+	if w.offers == nil {
+		w.offers = make(map[choice.Key]uint64)
 	}
 	key := topic
-	key.Index = w.recorded.offers[topic]
-	w.recorded.offers[topic]++
+	key.Index = w.offers[topic]
+	w.offers[topic]++
 	if occurs {
-		w.facts().Add(w.LastEvent(), key)
+		w.tieToChoice(w.LastEvent(), key)
 	}
 }
 
-// tieToChoice notes which choice has caused the event of a pause, if the run is recorded.
+// tieToChoice notes which choice has caused the event of an offered fault or a pause, if the run is recorded.
 func (w *Host) tieToChoice(event uint64, key choice.Key) {
-	if w.Trace() != nil {
-		w.facts().Add(event, key)
+	if w.recorder != nil {
+		w.recorder.NoteChoice(event, key)
 	}
-}
-
-// EventOfChoice returns the event in which a choice has injected an offered fault or a pause, or 0.
-func (w *Host) EventOfChoice(key choice.Key) uint64 {
-	for _, e := range w.Trace().Events {
-		if e.Kind == engine.FaultEvent && w.facts().ByEvent[e.ID] == key {
-			return e.ID
-		}
-	}
-	return 0
 }

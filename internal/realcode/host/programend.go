@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/realcode/crashloop"
 	"seedbed.example/internal/realcode/linux"
 	"seedbed.example/internal/realcode/zoneinfo"
@@ -43,7 +44,8 @@ func (o fileObserver) LacksFile(path string, creates bool) {
 	o.Observer.LacksFile(path, creates)
 	w := o.world
 	if !creates {
-		w.recorded.missing = append(w.recorded.missing, MissingFile{o.node, path, w.Now(), w.LastEvent(), w.Cause()})
+		missing := record.MissingFile{Node: o.node, Path: path, At: w.Now(), After: w.LastEvent(), Cause: w.Cause()}
+		w.recorder.MissingFiles = append(w.recorder.MissingFiles, missing)
 	}
 }
 
@@ -88,7 +90,7 @@ func (p *linuxProgram) exit(code int) {
 	case code != 0:
 		p.exited = fmt.Errorf("exit status %d", code)
 	default:
-		p.Log("%s", ProgramEnded)
+		p.Log("%s", record.ProgramEnded)
 		p.kernel.Exit()
 		p.ended = true
 	}

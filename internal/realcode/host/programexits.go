@@ -116,6 +116,3 @@ func (w *Host) BlockedGoroutines(id int) (lines []string, rank int) {
 	}
 	return p.describeGoroutines()
 }
-
-// ProgramEnded is the note that the engine makes when a program exits with status 0.
-const ProgramEnded = "the program has ended"

@@ -4,11 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/requests"
 )
-
-// Requests returns those that the machines of a recorded run have sent, or nil.
-func (w *Host) Requests() *requests.Recorder { return w.requests }
 
 // A requestTrace is the [requests.Trace] of a world.
 type requestTrace struct{ w *Host }

@@ -2,11 +2,7 @@
 
 package linux
 
-import (
-	"net/netip"
-
-	"seedbed.example/internal/realcode/tcp"
-)
+import "net/netip"
 
 // A Datagram is a UDP packet.
 type Datagram struct {
@@ -22,10 +18,8 @@ type Datagram struct {
 // PacketEnds returns the addresses. It tells the engine that a message is for a kernel.
 func (d *Datagram) PacketEnds() (from, to netip.AddrPort) { return d.From, d.To }
 
-// Packet describes the datagram for reports.
-func (d *Datagram) Packet() tcp.Packet {
-	return tcp.Packet{From: d.From, To: d.To, Bytes: len(d.Data), RST: d.Refused, Datagram: d.Data}
-}
+// Contents returns Data and Refused, for a recorder that is also built where this type does not exist.
+func (d *Datagram) Contents() (data []byte, refused bool) { return d.Data, d.Refused }
 
 // Size returns the number of bytes on the wire, with the headers of IP and UDP.
 func (d *Datagram) Size() int {

@@ -78,7 +78,7 @@ func (b *body) withSize(text string, whole bool) string {
 	}
 	size := prose.LargeCount(b.size, "byte")
 	if b.encoding != "" {
-		size += ", " + beginning(b.encoding, maxValue)
+		size += ", " + prose.SafeLine(b.encoding, maxValue)
 	}
 	return strings.TrimPrefix(text+" ["+size+"]", " ")
 }
@@ -105,7 +105,7 @@ func (b *body) show(first, longest int) (text string, whole bool) {
 		return "", false
 	}
 	text = b.format(data)
-	return beginning(text, longest), whole && len(text) <= longest
+	return prose.SafeLine(text, longest), whole && len(text) <= longest
 }
 
 // format returns data as text without secrets.
@@ -116,7 +116,7 @@ func (b *body) format(data []byte) string {
 		}
 	}
 	text := redact.Payload(string(data))
-	if !isText(text) {
+	if !prose.IsText(text) {
 		return strconv.Quote(text)
 	}
 	text = strings.TrimSpace(text)

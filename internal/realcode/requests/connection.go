@@ -3,6 +3,8 @@ package requests
 import (
 	"sort"
 	"time"
+
+	"seedbed.example/internal/plugin/record/traffic"
 )
 
 // A side is a direction of a connection.
@@ -23,9 +25,9 @@ type connection struct {
 	directions [2]direction
 	stream     stream
 
-	all        []*Exchange
-	broken     Break    // also for the requests that are still to come
-	untilClose *Message // an answer whose body ends with the connection
+	all        []*exchange
+	broken     traffic.Break // also for the requests that are still to come
+	untilClose *message      // an answer whose body ends with the connection
 }
 
 type direction struct {
@@ -33,25 +35,25 @@ type direction struct {
 	lastWrite     uint64   // the offset at which the latest write began
 	closed        bool     // by the writer
 	marks         []mark   // that the receiver has not reached, by offset
-	unread        []*Write // by offset
+	unread        []*write // by offset
 	spans         []span   // by offset
 }
 
 // A mark is the offset at which the head or the whole of a message ends.
 type mark struct {
 	offset  uint64
-	message *Message
+	message *message
 	whole   bool
 }
 
 // A span is a range of offsets that has a part of a message.
 type span struct {
 	from, to uint64
-	message  *Message
+	message  *message
 }
 
 func newConnection(r *Recorder, client, server int) *connection {
-	c := &connection{Recorder: r, nodes: [2]int{client, server}, broken: Break{At: Never}}
+	c := &connection{Recorder: r, nodes: [2]int{client, server}, broken: traffic.Break{At: traffic.Never}}
 	c.stream = stream{connection: c, decoder: sniffer{}}
 	return c
 }
@@ -59,21 +61,25 @@ func newConnection(r *Recorder, client, server int) *connection {
 func (c *connection) now(s side) time.Duration { return c.trace.Now(c.nodes[s]) }
 
 // newExchange returns an exchange that has no message yet.
-func (c *connection) newExchange(protocol string) *Exchange {
-	x := &Exchange{Protocol: protocol, Client: c.nodes[fromClient], Server: c.nodes[fromServer], GaveUp: Never, Break: c.broken}
+func (c *connection) newExchange(protocol string) *exchange {
+	x := &exchange{Exchange: traffic.Exchange{
+		Protocol: protocol, Client: c.nodes[fromClient], Server: c.nodes[fromServer], GaveUp: traffic.Never, Break: c.broken,
+	}}
 	c.all = append(c.all, x)
 	c.exchanges = append(c.exchanges, x)
 	return x
 }
 
 // begin adds the request or the answer of an exchange, whose head ends at an offset.
-func (c *connection) begin(x *Exchange, s side, offset uint64) *Message {
-	m := &Message{Exchange: x, Sent: c.now(s), Arrived: Never, Finished: Never}
-	kind := RequestEvent
+func (c *connection) begin(x *exchange, s side, offset uint64) *message {
+	m := &message{exchange: x}
+	m.Message = traffic.Message{Exchange: &x.Exchange, Sent: c.now(s), Arrived: traffic.Never, Finished: traffic.Never}
+	kind := traffic.RequestEvent
 	if s == fromClient {
-		x.Request = m
+		x.request, x.Request = m, &m.Message
 	} else {
-		x.Answer, kind = m, AnswerEvent
+		x.answer, x.Answer = m, &m.Message
+		kind = traffic.AnswerEvent
 	}
 	m.Event = c.trace.Add(kind, c.nodes[s], c.nodes[s.other()], x.Protocol)
 	d := &c.directions[s]
@@ -83,8 +89,8 @@ func (c *connection) begin(x *Exchange, s side, offset uint64) *Message {
 }
 
 // extend notes that the latest write has a part of a message, which ends at an offset.
-func (c *connection) extend(m *Message, s side, offset uint64) {
-	c.change(m.Exchange)
+func (c *connection) extend(m *message, s side, offset uint64) {
+	c.change(m.exchange)
 	d := &c.directions[s]
 	last := len(d.spans) - 1
 	if last >= 0 && d.spans[last].message == m && d.spans[last].to >= d.lastWrite {
@@ -95,7 +101,7 @@ func (c *connection) extend(m *Message, s side, offset uint64) {
 }
 
 // complete notes that a message ends at an offset.
-func (c *connection) complete(m *Message, s side, offset uint64) {
+func (c *connection) complete(m *message, s side, offset uint64) {
 	m.Complete = true
 	d := &c.directions[s]
 	d.marks = append(d.marks, mark{offset, m, true})
@@ -103,8 +109,8 @@ func (c *connection) complete(m *Message, s side, offset uint64) {
 }
 
 // giveUp notes that the client wants no answer any more.
-func (c *connection) giveUp(x *Exchange) {
-	if x.GaveUp == Never && !x.over() {
+func (c *connection) giveUp(x *exchange) {
+	if x.GaveUp == traffic.Never && !x.over() {
 		x.GaveUp = c.now(fromClient)
 		c.change(x)
 	}
@@ -112,17 +118,17 @@ func (c *connection) giveUp(x *Exchange) {
 
 // interrupt notes a break, unless the exchange has ended before. An answer that is on its way does not care what the server
 // does next.
-func (c *connection) interrupt(x *Exchange, b Break) {
+func (c *connection) interrupt(x *exchange, b traffic.Break) {
 	answered := x.over() || b.ByServer && x.Answer != nil && x.Answer.Complete
-	if x.Break.At == Never && x.GaveUp == Never && !answered {
+	if x.Break.At == traffic.Never && x.GaveUp == traffic.Never && !answered {
 		x.Break = b
 		c.change(x)
 	}
 }
 
 // breakAll interrupts all exchanges.
-func (c *connection) breakAll(b Break) {
-	if c.broken.At == Never {
+func (c *connection) breakAll(b traffic.Break) {
+	if c.broken.At == traffic.Never {
 		c.broken = b
 	}
 	for _, x := range c.all {
@@ -154,7 +160,7 @@ func (c *connection) settle() {
 }
 
 func (c *connection) reach(reached mark, now time.Duration) {
-	m, x := reached.message, reached.message.Exchange
+	m, x := reached.message, reached.message.exchange
 	c.change(x)
 	if reached.whole {
 		m.Finished = now
@@ -162,7 +168,7 @@ func (c *connection) reach(reached mark, now time.Duration) {
 	}
 	m.Arrived = now
 	m.ReadAfter, _ = c.trace.Position()
-	if m == x.Answer && x.GaveUp != Never {
+	if m == x.answer && x.GaveUp != traffic.Never {
 		x.Late = true
 	}
 }
@@ -206,7 +212,7 @@ func (t tap) Closed() {
 	d.closed = true
 	if t.side == fromClient {
 		for _, x := range c.all {
-			if x.Break.At == Never { // otherwise it had no choice
+			if x.Break.At == traffic.Never { // otherwise it had no choice
 				c.giveUp(x)
 			}
 		}
@@ -215,7 +221,7 @@ func (t tap) Closed() {
 			// Not at the end of all that was written, since a client need not read the alert with which TLS closes.
 			c.complete(c.untilClose, fromServer, d.spans[len(d.spans)-1].to)
 		}
-		c.breakAll(Break{At: c.now(fromServer), ByServer: true, What: "closes the connection"})
+		c.breakAll(traffic.Break{At: c.now(fromServer), ByServer: true, What: "closes the connection"})
 	}
 	c.settle()
 }
@@ -225,6 +231,6 @@ func (t tap) Failed(timedOut bool) {
 	if timedOut {
 		what = "the connection times out"
 	}
-	t.c.breakAll(Break{At: t.c.now(t.side), What: what})
+	t.c.breakAll(traffic.Break{At: t.c.now(t.side), What: what})
 	t.c.settle()
 }

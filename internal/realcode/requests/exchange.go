@@ -3,123 +3,54 @@ package requests
 import (
 	"cmp"
 	"fmt"
-	"math"
-	"time"
+	"slices"
+
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/plugin/record/traffic"
 )
 
-// The kinds of the events in a trace.
-const (
-	RequestEvent = "request"
-	AnswerEvent  = "answer"
-)
-
-// Never is the time of what has not happened.
-const Never = time.Duration(math.MaxInt64)
-
-// An Exchange is a request with its answer. Nodes are their numbers.
-type Exchange struct {
-	Protocol       string // "HTTP/1.1", "HTTP/2", "gRPC", "net/rpc" or "Redis"
-	Client, Server int
-	Request        *Message // nil if the server has sent a message by itself, as to a subscriber
-	Answer         *Message // nil if the server has sent none
-
-	Safe   bool // the request has changed nothing, as far as its method or its answer says
-	Failed bool // the answer is an error: a status from 400 on, or one of gRPC, net/rpc or Redis
-
-	Routine  bool // servers send it all the time to watch each other, whatever their clients do
-	Greets   bool // a library sends it on each new connection
-	Promotes bool // it asks for another server to become the primary
-
-	// GaveUp is when the client has canceled the request or closed the connection, before it had the whole answer.
-	GaveUp time.Duration
-	Late   bool // the answer has arrived after that
-	Break  Break
-
-	// Obscure is set if the connection has gone on in a way that is not understood. Then there may be an answer, or more
-	// of it, that the exchange lacks.
-	Obscure bool
-
-	changed bool // its events are out of date
+// An exchange is a request with its answer, while they are being decoded.
+type exchange struct {
+	traffic.Exchange
+	request, answer *message // those of which Request and Answer are a part
+	changed         bool     // its events are out of date
 }
 
-// A Break is how the server or the network has ended an exchange early.
-type Break struct {
-	At       time.Duration
-	ByServer bool
-	What     string // a sentence; with ByServer it lacks its subject
+// A message is a request or an answer that is being decoded.
+type message struct {
+	traffic.Message
+	exchange *exchange
+	body     *body // from which Body is made; nil if the protocol sets that at once
 }
 
-// A Message is a request or an answer. Its texts are single lines without control characters or credentials.
-type Message struct {
-	Exchange *Exchange
-	Event    uint64 // of the trace
-
-	Title   string // such as "POST /orders", "200 OK" or "GET counter"
-	Headers string // those that tell it from others
-	Body    string // its beginning
-
-	Sent     time.Duration // when the sender has written its head
-	Arrived  time.Duration // when the receiver has read its head
-	Finished time.Duration // when the receiver has read its end
-	Complete bool          // the sender has written its end
-
-	ReadAfter uint64 // the last event of the trace before it has arrived
-
-	body  *body // from which Body is made
-	whole Parts // what is kept of the title, of the headers, and of a body of Redis
+// messages returns the request and the answer, as far as there are any.
+func (x *exchange) messages() []*message {
+	return slices.DeleteFunc([]*message{x.request, x.answer}, func(m *message) bool { return m == nil })
 }
 
-// Parts are the texts of a message.
-type Parts struct{ Title, Headers, Body string }
-
-// Whole returns the texts as far as they are kept, so that a report can choose what it shows of them.
-func (m *Message) Whole() Parts {
-	parts := m.whole
-	parts.Title = cmp.Or(parts.Title, m.Title)
+// finish completes the long texts. It is called only at the end, since a body may grow in many small pieces.
+func (m *message) finish() {
+	m.Whole.Title = cmp.Or(m.Whole.Title, m.Title)
 	if m.body != nil {
-		parts.Body = m.body.withSize(m.body.show(maxWhole, maxWhole))
+		m.Whole.Body = m.body.withSize(m.body.show(maxWhole, maxWhole))
 	}
-	return parts
 }
 
 // setTitle sets the title, which the trace shows up to a length.
-func (m *Message) setTitle(title string, shown int) {
-	m.Title, m.whole.Title = beginning(title, shown), beginning(title, maxWhole)
+func (m *message) setTitle(title string, shown int) {
+	m.Title, m.Whole.Title = prose.SafeLine(title, shown), prose.SafeLine(title, maxWhole)
 }
 
-func (m *Message) setHeaders(head fields) {
-	m.Headers, m.whole.Headers = head.show(maxShownFields, maxValue), head.show(maxFields, maxKept)
-}
-
-// Text returns the title, the headers and the body.
-func (m *Message) Text() string {
-	text := m.Title
-	if m.Headers != "" {
-		text += " (" + m.Headers + ")"
-	}
-	if m.Body != "" {
-		text += " " + m.Body
-	}
-	return text
-}
-
-// Messages returns the request and the answer, as far as there are any.
-func (x *Exchange) Messages() []*Message {
-	switch {
-	case x.Request == nil:
-		return []*Message{x.Answer}
-	case x.Answer == nil:
-		return []*Message{x.Request}
-	}
-	return []*Message{x.Request, x.Answer}
+func (m *message) setHeaders(head fields) {
+	m.Headers, m.Whole.Headers = head.show(maxShownFields, maxValue), head.show(maxFields, maxKept)
 }
 
 // over reports whether the client has the whole answer.
-func (x *Exchange) over() bool { return x.Answer != nil && x.Answer.Finished != Never }
+func (x *exchange) over() bool { return x.Answer != nil && x.Answer.Finished != traffic.Never }
 
 // detail returns what the event of a message says.
-func (m *Message) detail() string {
-	request := m.Exchange.Request
+func (m *message) detail() string {
+	request := m.exchange.request
 	if request == nil || request == m {
 		return m.Text()
 	}
@@ -128,20 +59,20 @@ func (m *Message) detail() string {
 
 // effect says what has become of a message so far. The events always have the latest state, so a trace is right
 // wherever its run ends.
-func (m *Message) effect() string {
-	x := m.Exchange
+func (m *message) effect() string {
+	x := m.exchange
 	text := "never arrived"
-	if m.Arrived != Never {
+	if m.Arrived != traffic.Never {
 		text = fmt.Sprintf("arrived at %v", m.Arrived)
 	}
 	switch {
 	case x.Obscure:
 		return text + ", and the rest of the connection is not understood"
-	case m == x.Answer && x.Late:
+	case m == x.answer && x.Late:
 		return text + ", after the client had given up"
-	case m == x.Answer && m.Arrived != Never && m.Finished == Never:
+	case m == x.answer && m.Arrived != traffic.Never && m.Finished == traffic.Never:
 		return text + ", without its end"
-	case m == x.Answer:
+	case m == x.answer:
 		return text
 	}
 	if !m.Complete {
@@ -150,20 +81,11 @@ func (m *Message) effect() string {
 	if x.Answer == nil {
 		text += ", never answered"
 	}
-	if x.GaveUp != Never {
+	if x.GaveUp != traffic.Never {
 		text += fmt.Sprintf(", given up at %v", x.GaveUp)
 	}
-	if x.Break.At != Never && !x.over() {
+	if x.Break.At != traffic.Never && !x.over() {
 		text += ": " + x.Break.Sentence("the server")
-	}
-	return text
-}
-
-// Sentence says what has happened and when.
-func (b Break) Sentence(server string) string {
-	text := fmt.Sprintf("%s at %v", b.What, b.At.Round(time.Microsecond))
-	if b.ByServer {
-		return server + " " + text
 	}
 	return text
 }

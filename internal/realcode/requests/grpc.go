@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 )
 
@@ -20,16 +21,16 @@ func isGRPC(head fields) bool {
 }
 
 // beginCall is [stream.beginRequest] for gRPC. All its calls are POST, so only the name of a method says that it reads.
-func (s *stream) beginCall(target string, head fields) *Exchange {
+func (s *stream) beginCall(target string, head fields) *exchange {
 	x := s.beginRequest(grpc, "POST", target, head)
-	x.Request.setTitle(redact.Payload(target), maxTarget)
+	x.request.setTitle(redact.Payload(target), maxTarget)
 	begins := func(verb string) bool { return strings.HasPrefix(path.Base(target), verb) }
 	x.Safe = slices.ContainsFunc([]string{"Get", "List", "Read", "Range", "Scan", "Watch", "Status"}, begins)
 	return x
 }
 
 // takeGRPCStatus gives an answer the title that its head or its trailers have. The status of HTTP is nearly always 200.
-func takeGRPCStatus(x *Exchange, head fields) {
+func takeGRPCStatus(x *exchange, head fields) {
 	code := head.get("grpc-status")
 	if code == "" {
 		if !x.Failed {
@@ -45,7 +46,7 @@ func takeGRPCStatus(x *Exchange, head fields) {
 	}
 	if message != "" {
 		status := x.Answer.Title + ": "
-		x.Answer.setTitle(status+redact.Payload(message), len(status)+maxBody)
+		x.answer.setTitle(status+redact.Payload(message), len(status)+maxBody)
 	}
 }
 
@@ -58,7 +59,7 @@ func codeName(code string) string {
 	}
 	n, err := strconv.Atoi(code)
 	if err != nil || n < 0 || n >= len(names) {
-		return "status " + beginning(code, maxValue)
+		return "status " + prose.SafeLine(code, maxValue)
 	}
 	return names[n]
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
 )
@@ -62,7 +63,7 @@ func (f fields) show(most, longest int) string {
 	var shown []string
 	for _, h := range f {
 		if !isRoutine(h.name) && !redact.IsSecretHeader(h.name) {
-			shown = append(shown, beginning(h.name, maxValue)+": "+beginning(redact.Payload(h.value), longest))
+			shown = append(shown, prose.SafeLine(h.name, maxValue)+": "+prose.SafeLine(redact.Payload(h.value), longest))
 		}
 	}
 	sorted.Strings(shown)
@@ -73,11 +74,11 @@ func (f fields) show(most, longest int) string {
 }
 
 // beginRequest adds an exchange whose request has this head.
-func (s *stream) beginRequest(protocol, method, target string, head fields) *Exchange {
+func (s *stream) beginRequest(protocol, method, target string, head fields) *exchange {
 	x := s.newExchange(protocol)
 	x.Safe = method == "GET" || method == "HEAD" || method == "OPTIONS"
 	m := s.begin(x, fromClient, s.inputs[fromClient].offset())
-	verb := beginning(method, maxValue) + " "
+	verb := prose.SafeLine(method, maxValue) + " "
 	m.setTitle(verb+redact.Payload(target), len(verb)+maxTarget)
 	m.setHeaders(head)
 	m.body = newBody(head, target)
@@ -85,7 +86,7 @@ func (s *stream) beginRequest(protocol, method, target string, head fields) *Exc
 }
 
 // beginAnswer adds an answer with this head.
-func (s *stream) beginAnswer(x *Exchange, status int, head fields) *Message {
+func (s *stream) beginAnswer(x *exchange, status int, head fields) *message {
 	x.Failed = status >= 400
 	m := s.begin(x, fromServer, s.inputs[fromServer].offset())
 	m.Title = strings.TrimSpace(strconv.Itoa(status) + " " + statusText(status))
@@ -95,7 +96,7 @@ func (s *stream) beginAnswer(x *Exchange, status int, head fields) *Message {
 }
 
 // addToBody adds data that was just taken from a side.
-func (s *stream) addToBody(m *Message, from side, data []byte) {
+func (s *stream) addToBody(m *message, from side, data []byte) {
 	m.body.add(data)
 	s.extend(m, from, s.inputs[from].offset())
 }

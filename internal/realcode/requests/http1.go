@@ -12,7 +12,7 @@ type http1 struct {
 }
 
 type http1Request struct {
-	*Exchange
+	*exchange
 	method string
 	// If the server agrees to an upgrade or a tunnel, what follows the request is no longer HTTP/1.1.
 	mayLeave bool
@@ -22,7 +22,7 @@ type http1Side struct {
 	state   http1State
 	start   string // the first line of the head
 	head    fields
-	message *Message // whose body comes next
+	message *message // whose body comes next
 	left    uint64   // of the body or its chunk
 }
 
@@ -133,7 +133,7 @@ func (h *http1) takeRequest(s *stream) bool {
 		x.Safe, x.Greets = true, true
 	}
 	h.waiting = append(h.waiting, http1Request{x, method, method == "CONNECT" || p.head.get("upgrade") != ""})
-	p.message = x.Request
+	p.message = x.request
 	return p.beginBody(s, fromClient)
 }
 
@@ -154,7 +154,7 @@ func (h *http1) takeAnswer(s *stream) bool {
 		return true
 	}
 	h.waiting = h.waiting[1:]
-	p.message = s.beginAnswer(request.Exchange, status, p.head)
+	p.message = s.beginAnswer(request.exchange, status, p.head)
 	switch {
 	case status == 101:
 		p.end(s, fromServer)

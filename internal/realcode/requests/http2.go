@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"slices"
 	"strconv"
+
+	"seedbed.example/internal/plugin/record/traffic"
 )
 
 // The frames of HTTP/2 that matter here, and their flags: RFC 9113, section 6.
@@ -39,7 +41,7 @@ type http2 struct {
 
 type h2Request struct {
 	id uint32
-	*Exchange
+	*exchange
 }
 
 type frame struct {
@@ -136,23 +138,23 @@ func (f *frame) strip() bool {
 }
 
 // find returns the exchange of a stream, or nil.
-func (h *http2) find(id uint32) *Exchange {
+func (h *http2) find(id uint32) *exchange {
 	i, ok := slices.BinarySearchFunc(h.streams, id, func(r h2Request, id uint32) int { return cmp.Compare(r.id, id) })
 	if !ok {
 		return nil
 	}
-	return h.streams[i].Exchange
+	return h.streams[i].exchange
 }
 
 // unfinished returns the message that a side has begun in a stream and not completed, or nil.
-func (h *http2) unfinished(id uint32, from side) *Message {
+func (h *http2) unfinished(id uint32, from side) *message {
 	x := h.find(id)
 	if x == nil {
 		return nil
 	}
-	m := x.Request
+	m := x.request
 	if from == fromServer {
-		m = x.Answer
+		m = x.answer
 	}
 	if m == nil || m.Complete {
 		return nil
@@ -221,7 +223,7 @@ func (h *http2) takeHeaders(s *stream, from side, id uint32, head fields) {
 // open begins the exchange of a new stream.
 func (h *http2) open(s *stream, id uint32, head fields) {
 	target := cmp.Or(head.get(":path"), head.get(":authority")) // CONNECT has no path
-	var x *Exchange
+	var x *exchange
 	if isGRPC(head) {
 		x = s.beginCall(target, head)
 	} else {
@@ -241,7 +243,7 @@ func (h *http2) takeReset(s *stream, from side, f frame) {
 		s.giveUp(x)
 	default:
 		what := "resets the stream with " + errorName(binary.BigEndian.Uint32(f.payload))
-		s.interrupt(x, Break{At: s.now(fromServer), ByServer: true, What: what})
+		s.interrupt(x, traffic.Break{At: s.now(fromServer), ByServer: true, What: what})
 	}
 }
 
@@ -252,12 +254,12 @@ func (h *http2) takeGoAway(s *stream, last uint32) {
 		if r.id <= last {
 			break
 		}
-		s.interrupt(r.Exchange, refusal(s))
+		s.interrupt(r.exchange, refusal(s))
 	}
 }
 
-func refusal(s *stream) Break {
-	return Break{At: s.now(fromServer), ByServer: true, What: "refuses it with GOAWAY"}
+func refusal(s *stream) traffic.Break {
+	return traffic.Break{At: s.now(fromServer), ByServer: true, What: "refuses it with GOAWAY"}
 }
 
 // errorName returns the name of an error code: RFC 9113, section 7.

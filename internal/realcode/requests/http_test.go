@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/plugin/record/traffic"
+	"seedbed.example/internal/realcode/tcp"
 )
 
 const (
@@ -158,15 +160,34 @@ func TestSegmentsNameTheirMessages(t *testing.T) {
 	encrypts(fromClient, "GET /b HTTP/1.1\r\n\r\n")(w)
 	const record = 37
 	for i, want := range []string{"GET /a", "", "GET /b"} {
-		event := uint64(i + 1)
 		w.taps[fromClient].Sending(uint64(len(hello)+i*record), record)
-		w.Sent(event)
+		carried := w.Sent()
 		got := ""
-		if w.CarriedBy(event) != nil {
-			got = w.CarriedBy(event).Title
+		if carried != nil {
+			got = carried.Title
 		}
 		if got != want {
 			t.Errorf("record %d carries %q, want %q", i, got, want)
 		}
+	}
+}
+
+func TestLogHasWholeTextsAndOnlyUndecodedWrites(t *testing.T) {
+	body := strings.Repeat("a", 2*maxKept)
+	w := newWire(7) // so that some writes come before the protocol is known
+	client("PUT /a HTTP/1.1\r\nContent-Length: 9999\r\n\r\n", body)(w)
+	w.Observe(1, 3, tcp.End{}).Wrote([]byte("\x00\x00\x00"))
+
+	var log traffic.Log
+	w.Finish(&log)
+	if len(log.Exchanges) != 1 || len(log.Writes) != 1 {
+		t.Fatalf("got %d exchanges and %d writes, want one of each", len(log.Exchanges), len(log.Writes))
+	}
+	want := traffic.Parts{Title: "PUT /a", Body: `"` + body + `"`}
+	if got := log.Exchanges[0].Request.Whole; got != want {
+		t.Errorf("the incomplete request is %+v, want %+v", got, want)
+	}
+	if got := log.Writes[0]; got.To != 3 || !got.Binary || got.Routine {
+		t.Errorf("the write is %+v, want a binary one to node 3", got)
 	}
 }

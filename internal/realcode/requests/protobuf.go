@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 )
 
@@ -75,7 +76,7 @@ func formatValue(data []byte, wire uint64, depth int, mayBeCut bool) (text strin
 // those are the keys of the first three fields and all short lengths.
 func formatBytes(data []byte, depth int, isCut bool) string {
 	text := string(data)
-	isString := isText(text) && !strings.ContainsFunc(text, unicode.IsControl)
+	isString := prose.IsText(text) && !strings.ContainsFunc(text, unicode.IsControl)
 	if !isString && depth < maxNesting {
 		if message, ok := formatMessage(data, depth+1, isCut); ok {
 			return message

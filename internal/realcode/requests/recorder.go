@@ -3,6 +3,8 @@ package requests
 import (
 	"time"
 
+	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/realcode/tcp"
 )
 
@@ -21,18 +23,17 @@ type Trace interface {
 // An HPACK decodes the header blocks of one direction of an HTTP/2 connection, in their order.
 type HPACK = func(block []byte, field func(name, value string)) error
 
-// A Recorder has the requests of one run. A nil Recorder has none.
+// A Recorder has the requests of one run.
 type Recorder struct {
 	trace      Trace
 	newHPACK   func() HPACK
 	plaintexts plaintexts
 
-	exchanges  []*Exchange
-	writes     []*Write
-	changed    []*Exchange
+	exchanges  []*exchange
+	writes     []*write
+	changed    []*exchange
 	unaccepted map[connectionKey]*connection // that only the client has established
-	sending    *Message                      // of which the next segment has a part
-	carried    map[uint64]*Message           // by the event in which a segment was sent
+	sending    *message                      // of which the next segment has a part
 }
 
 // A connectionKey is the same at both ends of a connection. Addresses are not enough: each node has 127.0.0.1.
@@ -43,26 +44,7 @@ type connectionKey struct {
 
 // NewRecorder returns a recorder for a run. If newHPACK returns nil, it does not understand HTTP/2.
 func NewRecorder(trace Trace, newHPACK func() HPACK) *Recorder {
-	return &Recorder{
-		trace: trace, newHPACK: newHPACK,
-		unaccepted: make(map[connectionKey]*connection), carried: make(map[uint64]*Message),
-	}
-}
-
-// Exchanges returns all in the order in which they began.
-func (r *Recorder) Exchanges() []*Exchange {
-	if r == nil {
-		return nil
-	}
-	return r.exchanges
-}
-
-// CarriedBy returns the first message of which a segment has a part, or nil. It takes the event of the sending.
-func (r *Recorder) CarriedBy(event uint64) *Message {
-	if r == nil {
-		return nil
-	}
-	return r.carried[event]
+	return &Recorder{trace: trace, newHPACK: newHPACK, unaccepted: make(map[connectionKey]*connection)}
 }
 
 // Observe returns the tap for an end of a connection between two nodes.
@@ -83,16 +65,36 @@ func (r *Recorder) Observe(client, server int, end tcp.End) tcp.Tap {
 	return tap{c, fromServer}
 }
 
-// Sent is called with the event of each message that the network gets.
-func (r *Recorder) Sent(event uint64) {
-	if r.sending != nil {
-		r.carried[event] = r.sending
-		r.sending = nil
+// Sent is called for each message that the network gets. If that is a segment, it returns the first request or answer of
+// which the segment has a part, or nil.
+func (r *Recorder) Sent() *traffic.Message {
+	carried := r.sending
+	if carried == nil {
+		return nil
+	}
+	r.sending = nil
+	return &carried.Message
+}
+
+// Finish is called when the programs have ended, and gives a log the exchanges and the writes.
+func (r *Recorder) Finish(log *traffic.Log) {
+	log.Exchanges, log.Writes = nil, nil
+	for _, x := range r.exchanges {
+		for _, m := range x.messages() {
+			m.finish()
+		}
+		log.Exchanges = append(log.Exchanges, &x.Exchange)
+	}
+	for _, w := range r.writes {
+		if !w.decoded {
+			w.Binary, w.Routine = !prose.IsText(string(w.Data)), w.isRoutine()
+			log.Writes = append(log.Writes, &w.Write)
+		}
 	}
 }
 
 // change notes that the events of an exchange need new texts.
-func (r *Recorder) change(x *Exchange) {
+func (r *Recorder) change(x *exchange) {
 	if !x.changed {
 		x.changed = true
 		r.changed = append(r.changed, x)
@@ -103,7 +105,7 @@ func (r *Recorder) change(x *Exchange) {
 func (r *Recorder) describe() {
 	for _, x := range r.changed {
 		x.changed = false
-		for _, m := range x.Messages() {
+		for _, m := range x.messages() {
 			if m.body != nil {
 				m.Body = m.body.String()
 			}

@@ -4,12 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/base/resp"
 )
 
 // redis decodes the commands of Redis and their replies, which come in the same order.
 type redis struct {
-	readers [2]respReader
+	readers [2]resp.Reader
 	waiting []redisCommand
 
 	subscriber    bool // the client has subscribed, so arrays may be messages
@@ -17,7 +19,7 @@ type redis struct {
 }
 
 type redisCommand struct {
-	*Exchange
+	*exchange
 	name      string // in capitals
 	arguments int
 	secret    bool   // some of them are hidden
@@ -25,7 +27,12 @@ type redisCommand struct {
 }
 
 func (r *redis) step(s *stream, from side) bool {
-	value, progress := r.readers[from].step(s, from)
+	in := &s.inputs[from]
+	value, taken, ok := r.readers[from].Step(in.data)
+	if !ok {
+		return s.stop()
+	}
+	in.take(taken)
 	switch {
 	case value == nil:
 	case from == fromClient:
@@ -33,35 +40,35 @@ func (r *redis) step(s *stream, from side) bool {
 	default:
 		r.takeReply(s, value)
 	}
-	return progress
+	return taken > 0
 }
 
 // whole adds a message that has no body to wait for.
-func (s *stream) whole(x *Exchange, from side) *Message {
+func (s *stream) whole(x *exchange, from side) *message {
 	offset := s.inputs[from].offset()
 	m := s.begin(x, from, offset)
 	s.complete(m, from, offset)
 	return m
 }
 
-func (r *redis) takeCommand(s *stream, value []token) bool {
-	words := wordsOf(value)
-	if value[0].kind != '*' || len(words) == 0 {
+func (r *redis) takeCommand(s *stream, value []resp.Token) bool {
+	words := resp.Words(value)
+	if value[0].Kind != '*' || len(words) == 0 {
 		return s.stop()
 	}
-	c := redisCommand{Exchange: s.newExchange("Redis"), name: strings.ToUpper(words[0]), arguments: len(words) - 1}
+	c := redisCommand{exchange: s.newExchange("Redis"), name: strings.ToUpper(words[0]), arguments: len(words) - 1}
 	c.classify(words[1:])
-	shown := formatArguments(c.name, words[1:])
+	shown := resp.FormatArguments(c.name, words[1:])
 	c.secret = slices.Contains(shown, redact.Mask)
-	if len(value) == maxTokens && value[maxTokens-1].kind != closing {
+	if resp.IsCutOff(value) {
 		shown = append(shown, "...")
 	}
 	// The first argument is the key of most commands.
 	key := shown[:min(1, len(shown))]
-	m := s.whole(c.Exchange, fromClient)
+	m := s.whole(c.exchange, fromClient)
 	m.setTitle(strings.Join(append([]string{c.name}, key...), " "), maxTarget)
 	rest := strings.Join(shown[len(key):], " ")
-	m.Body, m.whole.Body = beginning(rest, maxBody), beginning(rest, maxWhole)
+	m.Body, m.Whole.Body = prose.SafeLine(rest, maxBody), prose.SafeLine(rest, maxWhole)
 	r.subscriber = r.subscriber || strings.HasSuffix(c.name, "SUBSCRIBE")
 	r.waiting = append(r.waiting, c)
 	if c.name == "CLIENT" && len(words) > 1 && strings.EqualFold(words[1], "REPLY") { // then not each command has a reply
@@ -114,28 +121,8 @@ var safeCommands = []string{
 	"XRANGE", "XREAD", "ZCARD", "ZRANGE", "ZRANGEBYSCORE", "ZSCORE",
 }
 
-// formatArguments shows those of a command without its passwords.
-func formatArguments(name string, arguments []string) (shown []string) {
-	for i, argument := range arguments {
-		before := ""
-		if i > 0 {
-			before = strings.ToUpper(arguments[i-1])
-		}
-		logsIn := (name == "HELLO" || name == "MIGRATE") && (before == "AUTH" || before == "AUTH2")
-		switch {
-		case name == "AUTH", logsIn, name == "ACL" && i >= 2:
-			return append(shown, redact.Mask)
-		case i >= 2 && redact.IsSecretField(before):
-			shown = append(shown, redact.Mask)
-		default:
-			shown = append(shown, formatWord(argument))
-		}
-	}
-	return shown
-}
-
-func (r *redis) takeReply(s *stream, value []token) {
-	text := formatRESP(value)
+func (r *redis) takeReply(s *stream, value []resp.Token) {
+	text := resp.Format(value)
 	c, ok := r.commandOf(value)
 	if !ok {
 		pushed := s.newExchange("Redis")
@@ -144,20 +131,20 @@ func (r *redis) takeReply(s *stream, value []token) {
 		return
 	}
 	c.Safe = c.Safe || c.refusal != "" && text == c.refusal
-	refused := value[0].kind == '-' || value[0].kind == '!'
+	refused := value[0].Kind == '-' || value[0].Kind == '!'
 	c.Failed = refused && c.name != "HELLO" && c.name != "CLIENT" // with these, libraries try what a server can do
 	if refused && c.secret {                                      // an error may quote the command
 		text, _, _ = strings.Cut(text, " ")
 	}
-	s.whole(c.Exchange, fromServer).setTitle(text, maxBody)
+	s.whole(c.exchange, fromServer).setTitle(text, maxBody)
 }
 
 // commandOf takes the command that a value replies to. It is not ok if the server has sent the value by itself.
-func (r *redis) commandOf(value []token) (c redisCommand, ok bool) {
+func (r *redis) commandOf(value []resp.Token) (c redisCommand, ok bool) {
 	// RESP3 marks what is pushed. In RESP2 only the first element tells that from a reply.
-	pushed, kind := value[0].kind == '>', ""
-	if len(value) > 1 && (pushed || r.subscriber && value[0].kind == '*') {
-		kind = strings.ToUpper(value[1].text)
+	pushed, kind := value[0].Kind == '>', ""
+	if len(value) > 1 && (pushed || r.subscriber && value[0].Kind == '*') {
+		kind = strings.ToUpper(value[1].Text)
 	}
 	confirms := strings.HasSuffix(kind, "SUBSCRIBE")
 	switch {
@@ -173,33 +160,4 @@ func (r *redis) commandOf(value []token) (c redisCommand, ok bool) {
 	}
 	c, r.waiting = r.waiting[0], r.waiting[1:]
 	return c, true
-}
-
-// Commands returns those of which data consists, as a log of Redis or its stream to a replica does. Otherwise it returns nil.
-func Commands(data string) (commands []string) {
-	s := &stream{connection: new(connection)}
-	s.inputs[fromClient].data = []byte(data)
-	var reader respReader
-	for len(s.inputs[fromClient].data) > 0 || len(reader.open) > 0 {
-		value, progress := reader.step(s, fromClient)
-		if !progress || value != nil && (value[0].kind != '*' || value[1].kind != '$') {
-			return nil
-		}
-		if value != nil {
-			words := wordsOf(value)
-			name := strings.ToUpper(words[0])
-			command := append([]string{name}, formatArguments(name, words[1:])...)
-			commands = append(commands, beginning(strings.Join(command, " "), maxWhole))
-		}
-	}
-	return commands
-}
-
-func wordsOf(value []token) (words []string) {
-	for _, t := range value {
-		if t.kind == '$' {
-			words = append(words, t.text)
-		}
-	}
-	return words
 }

@@ -65,19 +65,9 @@ func TestKindsOfRedisCommands(t *testing.T) {
 		w := newWire(1 << 16)
 		client(command(strings.Fields(test.command)...))(w)
 		server(test.reply + "\r\n")(w)
-		x := w.Exchanges()[0]
+		x := w.exchanges[0]
 		if got := (kind{x.Safe, x.Routine, x.Promotes}); got != test.want {
 			t.Errorf("%s -> %s: got %+v, want %+v", test.command, test.reply, got, test.want)
-		}
-	}
-}
-
-func TestCommandsOfALog(t *testing.T) {
-	log := command("set", "k", "a b") + command("AUTH", "pw")
-	for data, want := range map[string]string{log: `SET k "a b"; AUTH ***`, log[:len(log)-3]: "", "*0\r\n": "", "+OK\r\n": "", "text\n": ""} {
-		got := strings.Join(Commands(data), "; ")
-		if got != want {
-			t.Errorf("%q: got %q, want %q", data, got, want)
 		}
 	}
 }

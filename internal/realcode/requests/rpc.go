@@ -3,6 +3,7 @@ package requests
 import (
 	"bytes"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 )
 
@@ -10,7 +11,7 @@ import (
 type netRPC struct {
 	types   [2]map[int64]*gobType
 	needed  [2]uint64            // how long an input must be before it is worth reading again
-	waiting map[uint64]*Exchange // by their sequence numbers
+	waiting map[uint64]*exchange // by their sequence numbers
 }
 
 // rpcPath is what rpc.DialHTTP connects to.
@@ -28,7 +29,7 @@ func (s *stream) sniffRPC() bool {
 	case !bytes.Contains(data[:data[0]], []byte("\x0dServiceMethod")):
 		return s.stop()
 	}
-	s.decoder = &netRPC{types: [2]map[int64]*gobType{{}, {}}, waiting: make(map[uint64]*Exchange)}
+	s.decoder = &netRPC{types: [2]map[int64]*gobType{{}, {}}, waiting: make(map[uint64]*exchange)}
 	return true
 }
 
@@ -80,7 +81,7 @@ func (n *netRPC) step(s *stream, from side) bool {
 		n.waiting[header.sequence] = x
 		m := s.whole(x, fromClient)
 		m.setTitle(header.method, maxTarget)
-		m.Body, m.whole.Body = beginning(value, maxBody), beginning(value, maxWhole)
+		m.Body, m.Whole.Body = prose.SafeLine(value, maxBody), prose.SafeLine(value, maxWhole)
 		return true
 	}
 	delete(n.waiting, header.sequence)

@@ -16,7 +16,7 @@ type stream struct {
 	*connection
 	inputs  [2]input
 	decoder decoder  // nil if the protocol is unknown
-	sniffed []*Write // made before the protocol was known
+	sniffed []*write // made before the protocol was known
 	layers  int      // of TLS around it
 }
 

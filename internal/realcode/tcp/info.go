@@ -66,13 +66,3 @@ type Tap interface {
 	// Failed is called when the connection has timed out, or else was reset.
 	Failed(timedOut bool)
 }
-
-// A Packet is what a recorded run keeps of a segment or a datagram.
-type Packet struct {
-	From, To      netip.AddrPort
-	Bytes         int // of data
-	Seq           uint64
-	SYN, ACK, RST bool
-	Datagram      []byte // its data, if it is one
-	Data          []byte // that of a segment to or from a database; nil for others
-}

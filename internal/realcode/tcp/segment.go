@@ -66,3 +66,6 @@ func (s *Segment) String() string {
 
 // PacketEnds returns the addresses. It tells the engine that a message is for a kernel.
 func (g *Segment) PacketEnds() (from, to netip.AddrPort) { return g.From, g.To }
+
+// IsEmptySegment reports whether the segment has no data, so that only the kernel gets to see it.
+func (s *Segment) IsEmptySegment() bool { return len(s.Data) == 0 }

@@ -9,8 +9,9 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/core/simnet"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/models"
 	"seedbed.example/sim"
@@ -58,7 +59,7 @@ func (t *actionTeller) text(a *steps.Action) string {
 	case steps.UsesDisk:
 		return node + " " + cmp.Or(t.calls(a.Disk), "opens "+a.Disk[0].File)
 	case steps.Prints:
-		if a.Text == host.ProgramEnded {
+		if a.Text == record.ProgramEnded {
 			return node + " exits: exit status 0"
 		}
 		return node + " logs: " + t.focus.Cut(redact.Text(withoutTime(a.Text)), statementWidth)
@@ -131,7 +132,7 @@ func (t *actionTeller) statement(a *steps.Action) string {
 	return who + ": " + strings.TrimSpace(sql+" "+outcome)
 }
 
-func (t *actionTeller) written(w *requests.Write) string {
+func (t *actionTeller) written(w *traffic.Write) string {
 	return dataText(t.focus, w.Data, w.Bytes, valueWidth)
 }
 
@@ -173,7 +174,7 @@ func (r *run) cargoOf(a *steps.Action) string {
 // statementOrAnswer names a statement that a node sends, or the answer to it if the node is a database.
 func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
 	text := "`" + focusOf(r).Cut(redact.Text(sql), valueWidth) + "`"
-	if host.Of(r.result.World).Database(int(sender)) != nil {
+	if ability.Can(r.result.World, sender.Node(), ability.Commit) {
 		return "the answer to " + text
 	}
 	return text
@@ -181,22 +182,15 @@ func (r *run) statementOrAnswer(sender sim.NodeID, sql string) string {
 
 // lostIn names what a node does not receive in the event of a reset. It returns "" if only its size is known.
 func (fr *frame) lostIn(reset *sim.TraceEvent) string {
-	world := fr.result.World
-	if reset.Cause == 0 {
-		return ""
+	lost := record.Of(fr.result.World).Traffic.Packets[reset.Cause]
+	switch {
+	case lost == nil:
+	case lost.Carried != nil:
+		return fr.cargoOf(&steps.Action{Carried: lost.Carried})
+	case lost.SQL != "":
+		return fr.statementOrAnswer(fr.event(reset.Cause).Node, lost.SQL)
 	}
-	carried := host.Of(world).Requests().CarriedBy(reset.Cause)
-	if carried != nil {
-		return fr.cargoOf(&steps.Action{Carried: carried})
-	}
-	if fr.inTransit == nil {
-		fr.inTransit = steps.StatementsInTransit(fr.result.World)
-	}
-	sql := fr.inTransit[reset.Cause]
-	if sql == "" {
-		return ""
-	}
-	return fr.statementOrAnswer(fr.event(reset.Cause).Node, sql)
+	return ""
 }
 
 func mishapOf(a *steps.Action) string {

@@ -9,7 +9,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/base/resp"
 	"seedbed.example/internal/report/selection"
 )
 
@@ -18,7 +18,7 @@ import (
 func dataText(focus *selection.Focus, data []byte, size, width int) string {
 	text, count := redact.Payload(string(data)), prose.LargeCount(size, "byte")
 	unprintable := func(r rune) bool { return r == utf8.RuneError || !unicode.IsPrint(r) && !unicode.IsSpace(r) }
-	commands := requests.Commands(string(data))
+	commands := resp.Commands(data)
 	switch {
 	case text == "" || strings.Contains(string(data), "PRIVATE KEY-----"):
 		return count

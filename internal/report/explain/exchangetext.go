@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -54,7 +54,7 @@ func (t *actionTeller) straggler(e *steps.Exchange) string {
 	return fmt.Sprintf("%s\n%s sent it at %v, and gave up at %v", text, client, moment(e.Request.Sent), moment(e.GaveUp))
 }
 
-func (t *actionTeller) message(m requests.Parts) string {
+func (t *actionTeller) message(m traffic.Parts) string {
 	text := t.focus.Cut(m.Title, valueWidth)
 	if m.Headers != "" {
 		text += " (" + t.focus.Cut(m.Headers, valueWidth) + ")"

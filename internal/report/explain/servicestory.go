@@ -8,7 +8,6 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/run/runner"
@@ -16,7 +15,7 @@ import (
 )
 
 // isService reports whether a run is told by the requests of its clients, and not by the handlers of its nodes.
-func isService(r *run) bool { return host.Of(r.result.World).HasMachines() }
+func isService(r *run) bool { return r.result.Inventory().Machines }
 
 func serviceOf(result *runner.Result, until time.Duration) *steps.Service {
 	return steps.ReadService(result.World, result.Origin(), until)

@@ -12,7 +12,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
@@ -23,7 +23,7 @@ const shivizHeader = `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)` + "\n\n"
 
 var shivizEvents = []sim.TraceEventKind{
 	sim.SendEvent, sim.DeliverEvent, sim.NoteEvent, sim.RoleEvent, sim.InvokeEvent, sim.ReturnEvent, sim.CrashEvent,
-	sim.BootEvent, requests.RequestEvent, requests.AnswerEvent,
+	sim.BootEvent, traffic.RequestEvent, traffic.AnswerEvent,
 }
 
 // writeShiViz writes the messages and notes of a run with vector clocks, for https://bestchai.bitbucket.io/shiviz/.

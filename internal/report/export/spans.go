@@ -3,7 +3,7 @@ package export
 import (
 	"time"
 
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/sim"
 )
 
@@ -77,7 +77,7 @@ func spansOf(events []sim.TraceEvent) (all []*requestSpan) {
 				s = begin(e, s)
 				open[link{s.node, s.peer}] = append(open[link{s.node, s.peer}], s)
 			}
-		case sim.DropEvent, sim.NoteEvent, requests.RequestEvent, requests.AnswerEvent:
+		case sim.DropEvent, sim.NoteEvent, traffic.RequestEvent, traffic.AnswerEvent:
 			if s != nil {
 				s.notes = append(s.notes, e)
 			}

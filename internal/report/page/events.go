@@ -8,7 +8,6 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -18,7 +17,7 @@ import (
 func shownEvents(r *runner.Result) []sim.TraceEvent {
 	w := r.World
 	events := slices.Clone(r.World.Trace().Events)
-	hasKernels := host.Of(r.World).HasMachines() || len(host.Of(w).Children().Builds()) > 0
+	hasKernels := r.Inventory().HasCode()
 	messages := explain.MessagesOf(r)
 	for i := range events {
 		e := &events[i]

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
@@ -81,7 +80,7 @@ func newRun(s *runner.Scenario, r *runner.Result, found findings) *run {
 		heading: newHeading(s, r, explanation.Headline), picture: newPicture(r.World), End: r.Simulated,
 		First: explanation.First, Last: explanation.Last, Legend: explanation.Legend, Omission: explanation.Omission(),
 		Needs: explanation.Needs, Contrasts: explanation.Conclusions(), Listed: r.Config.Steps != nil,
-		Service: host.Of(r.World).HasMachines(), Damages: damagesOf(r.World),
+		Service: r.Inventory().Machines, Damages: damagesOf(r.World),
 		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{},
 		Spans: spansOf(r), Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{}, Lines: []line{},
 	}

@@ -8,8 +8,7 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/run/runner"
@@ -79,7 +78,7 @@ func (p *run) addActions(r *runner.Result, events []sim.TraceEvent) {
 	for _, o := range p.Operations {
 		ends[o.Call] = o.Return
 	}
-	for _, x := range host.Of(r.World).Requests().Exchanges() {
+	for _, x := range record.Of(r.World).Traffic.Exchanges {
 		if x.Request != nil && x.Answer != nil {
 			ends[x.Request.Event] = x.Answer.Event
 		}
@@ -121,12 +120,12 @@ func (p *run) tellAll(events []sim.TraceEvent, told map[uint64]bool) {
 			if e.Node != 0 || !hasEventOnNode(e) {
 				told[e.ID] = true
 			}
-		case sim.CrashEvent, sim.HaltEvent, sim.RoleEvent, sim.InvokeEvent, requests.RequestEvent, requests.AnswerEvent:
+		case sim.CrashEvent, sim.HaltEvent, sim.RoleEvent, sim.InvokeEvent, traffic.RequestEvent, traffic.AnswerEvent:
 			told[e.ID] = true
 		}
 	}
 	const longestChain = 12 // if a client has asked several servers, only the last ones are of interest
-	hasRequests := slices.ContainsFunc(events, func(e sim.TraceEvent) bool { return e.Kind == requests.RequestEvent })
+	hasRequests := slices.ContainsFunc(events, func(e sim.TraceEvent) bool { return e.Kind == traffic.RequestEvent })
 	for _, o := range p.Operations {
 		for id, left := o.Return, longestChain; id > o.Call && left > 0; id, left = events[id-1].Cause, left-1 {
 			if !hasRequests || events[id-1].Name != "Segment" {

@@ -7,8 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
@@ -28,16 +27,16 @@ func (m *madeService) add(t *steps.Task, a *steps.Action) *steps.Action {
 func (m *madeService) request(title string) *steps.Task {
 	t := &steps.Task{OfClient: true}
 	t.Head = m.add(t, &steps.Action{Kind: steps.Asks, Exchange: &steps.Exchange{
-		Exchange: &requests.Exchange{Safe: strings.HasPrefix(title, "GET")},
-		Asked:    requests.Parts{Title: title}, Received: true, Arrived: true,
+		Exchange: &traffic.Exchange{Safe: strings.HasPrefix(title, "GET")},
+		Asked:    traffic.Parts{Title: title}, Received: true, Arrived: true,
 	}})
 	return t
 }
 
 func (m *madeService) query(t *steps.Task, sql string) *steps.Action {
 	return m.add(t, &steps.Action{
-		Kind: steps.Queries, Statement: &host.Statement{SQL: sql},
-		Transaction: &host.Transaction{Wrote: !strings.HasPrefix(sql, "select")},
+		Kind: steps.Queries, Statement: &traffic.Statement{SQL: sql},
+		Transaction: &traffic.Transaction{Wrote: !strings.HasPrefix(sql, "select")},
 	})
 }
 

@@ -49,7 +49,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service, beat
 		add(freesLocks(a), decisive)
 		isHeartbeat, betweenServers := beats[a]
 		add(betweenServers && !isHeartbeat && a.Exchange.Protocol == "net/rpc", strong)
-		if a.Write != nil && a.Write.Binary() && relevance[a] == 0 && !focus.Proves(a.Task) {
+		if a.Write != nil && a.Write.Binary && relevance[a] == 0 && !focus.Proves(a.Task) {
 			weights[a] = min(weights[a], 0)
 		}
 		// How a first start sets up its files matters only if something happens to them.
@@ -88,7 +88,7 @@ func isRoutine(a *steps.Action) bool {
 	if a.Exchange != nil {
 		return a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed
 	}
-	return a.Write != nil && a.Write.Routine()
+	return a.Write != nil && a.Write.Routine
 }
 
 func harmsFiles(a *steps.Action) bool {

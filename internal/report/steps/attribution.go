@@ -7,8 +7,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/sim"
 )
 
@@ -20,11 +21,12 @@ import (
 // happen during the requests. So does a timer, which may be that of a handler or of a worker.
 type attribution struct {
 	world      *engine.World
-	ofEvent    []*Task                  // by the ID of a send
-	ofTurn     map[uint64]*Task         // by the event that began it; it can change in the turn
-	ofSegment  map[segment]*Task        // that has sent it first
-	ofSession  map[netip.AddrPort]*Task // whose data a database has got last from this address
-	ofExchange map[*requests.Exchange]*Task
+	packets    map[uint64]*traffic.Packet // by the ID of a send
+	ofEvent    []*Task                    // by the ID of a send
+	ofTurn     map[uint64]*Task           // by the event that began it; it can change in the turn
+	ofSegment  map[segment]*Task          // that has sent it first
+	ofSession  map[netip.AddrPort]*Task   // whose data a database has got last from this address
+	ofExchange map[*traffic.Exchange]*Task
 	operating  map[sim.NodeID]*Task    // the operation of a client, if no request stands for it
 	handling   map[sim.NodeID][]*Task  // the requests that have reached a program, and are not over
 	parked     map[sim.NodeID][]*Task  // those of them that wait for nothing visible
@@ -40,9 +42,10 @@ type segment struct {
 
 func newAttribution(w *engine.World) *attribution {
 	return &attribution{
-		world: w, ofEvent: make([]*Task, len(w.Trace().Events)+1), ofTurn: make(map[uint64]*Task),
+		world: w, packets: record.Of(w).Traffic.Packets,
+		ofEvent: make([]*Task, len(w.Trace().Events)+1), ofTurn: make(map[uint64]*Task),
 		ofSegment: make(map[segment]*Task), ofSession: make(map[netip.AddrPort]*Task),
-		ofExchange: make(map[*requests.Exchange]*Task), operating: make(map[sim.NodeID]*Task),
+		ofExchange: make(map[*traffic.Exchange]*Task), operating: make(map[sim.NodeID]*Task),
 		handling: make(map[sim.NodeID][]*Task), parked: make(map[sim.NodeID][]*Task), active: make(map[*Task]time.Duration),
 		wentDown: make(map[sim.NodeID]uint64),
 	}
@@ -51,7 +54,7 @@ func newAttribution(w *engine.World) *attribution {
 func (a *attribution) isClient(node sim.NodeID) bool { return a.world.Client(node) > 0 }
 
 func (a *attribution) isDatabase(node sim.NodeID) bool {
-	return host.Of(a.world).Database(int(node)) != nil
+	return ability.Can(a.world, node.Node(), ability.Commit)
 }
 
 // isRequest reports whether a task is a request or an operation of a client.
@@ -120,17 +123,15 @@ func (a *attribution) dropFinished(node sim.NodeID, event uint64) {
 
 // send returns the task of a message.
 func (a *attribution) send(e *sim.TraceEvent) *Task {
-	world := a.world
-	p := host.Of(world).PacketOf(e.ID)
+	p := a.packets[e.ID]
 	if p != nil && p.Bytes == 0 && !p.SYN && !p.RST {
 		return nil // an acknowledgment, or the end of a connection that another task may be using
 	}
 	t := a.current(e.Node, e.Cause, e.At)
-	carried := host.Of(world).Requests().CarriedBy(e.ID)
 	switch {
-	case carried != nil:
-		t = a.ofExchange[carried.Exchange]
 	case p == nil || p.Datagram != nil:
+	case p.Carried != nil:
+		t = a.ofExchange[p.Carried.Exchange]
 	case a.isDatabase(e.Node) && !p.SYN: // one session's commit lets others go on
 		t = cmp.Or(a.ofSession[p.To], t)
 	case !p.RST:
@@ -144,16 +145,14 @@ func (a *attribution) send(e *sim.TraceEvent) *Task {
 
 // deliver begins the turn in which a node gets a message.
 func (a *attribution) deliver(e *sim.TraceEvent) {
-	world := a.world
-	t, p := a.ofEvent[e.Cause], host.Of(world).PacketOf(e.Cause)
-	carried := host.Of(world).Requests().CarriedBy(e.Cause)
+	t, p := a.ofEvent[e.Cause], a.packets[e.Cause]
 	switch {
 	case t == nil:
 	case p == nil || p.SYN && !p.ACK:
 		a.ofTurn[e.ID] = t
 	case a.isDatabase(e.Node):
 		a.ofTurn[e.ID], a.ofSession[p.From] = t, t
-	case a.isClient(e.Peer.Node()), carried != nil && carried == carried.Exchange.Request: // it gets a new handler
+	case a.isClient(e.Peer.Node()), p.Carried != nil && p.Carried == p.Carried.Exchange.Request: // it gets a new handler
 		a.park(t, e.Node)
 		if isRequest(t) {
 			a.handling[e.Node] = append(without(a.handling[e.Node], t), t)

@@ -5,8 +5,8 @@ import (
 	"sort"
 
 	"seedbed.example/internal/core/engine"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/tcp"
+	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/sim"
 )
 
@@ -26,13 +26,14 @@ type delivery struct {
 	event      *sim.TraceEvent
 }
 
-func endOf(p *tcp.Packet) uint64 { return p.Seq + uint64(max(p.Bytes, 1)) }
+func endOf(p *traffic.Packet) uint64 { return p.Seq + uint64(max(p.Bytes, 1)) }
 
 func deliveriesOf(w *engine.World) deliveries {
 	all, reach := make(deliveries), make(map[flow]uint64)
+	packets := record.Of(w).Traffic.Packets
 	for i := range w.Trace().Events {
 		e := &w.Trace().Events[i]
-		p := host.Of(w).PacketOf(e.Cause)
+		p := packets[e.Cause]
 		if e.Kind == sim.DeliverEvent && p != nil && p.Datagram == nil && (p.Bytes > 0 || p.SYN) {
 			f := flow{p.From, p.To, p.SYN}
 			reach[f] = max(reach[f], endOf(p))
@@ -43,7 +44,7 @@ func deliveriesOf(w *engine.World) deliveries {
 }
 
 // first returns the event in which the last byte of a segment arrives for the first time, in any segment, or nil.
-func (all deliveries) first(p *tcp.Packet) *sim.TraceEvent {
+func (all deliveries) first(p *traffic.Packet) *sim.TraceEvent {
 	own, end := all[flow{p.From, p.To, p.SYN}], endOf(p)
 	earliest := sort.Search(len(own), func(i int) bool { return own[i].reach >= end })
 	for _, d := range own[earliest:] {
@@ -55,7 +56,7 @@ func (all deliveries) first(p *tcp.Packet) *sim.TraceEvent {
 }
 
 // needless reports whether a message is a segment whose data has arrived before an event.
-func (all deliveries) needless(p *tcp.Packet, event uint64) bool {
+func (all deliveries) needless(p *traffic.Packet, event uint64) bool {
 	if p == nil || p.Datagram != nil || p.Bytes == 0 {
 		return false
 	}
@@ -64,6 +65,6 @@ func (all deliveries) needless(p *tcp.Packet, event uint64) bool {
 }
 
 // used reports whether any data arrives on the connection of a segment.
-func (all deliveries) used(p *tcp.Packet) bool {
+func (all deliveries) used(p *traffic.Packet) bool {
 	return len(all[flow{p.From, p.To, false}])+len(all[flow{p.To, p.From, false}]) > 0
 }

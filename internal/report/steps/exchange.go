@@ -3,13 +3,13 @@ package steps
 import (
 	"time"
 
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 )
 
 // An Exchange is a request and its answer as they are at the end of a story. A run may go on after its violation.
 type Exchange struct {
-	*requests.Exchange
-	Asked, Said requests.Parts // the whole request and answer
+	*traffic.Exchange
+	Asked, Said traffic.Parts // the whole request and answer
 
 	Received  bool // the server has read the request
 	Answered  bool // it has begun to write the answer
@@ -22,15 +22,15 @@ type Exchange struct {
 // Slow is much longer than a message takes in a healthy network.
 const Slow = 50 * time.Millisecond
 
-func newExchange(recorded *requests.Exchange, until time.Duration) *Exchange {
+func newExchange(recorded *traffic.Exchange, until time.Duration) *Exchange {
 	e := &Exchange{Exchange: recorded}
 	if e.Request != nil {
-		e.Asked = e.Request.Whole()
+		e.Asked = e.Request.Whole
 		e.Received = e.Request.Arrived <= until
 		e.overdue = until-e.Request.Sent > time.Second
 	}
 	if e.Answer != nil && e.Answer.Sent <= until {
-		e.Said = e.Answer.Whole()
+		e.Said = e.Answer.Whole
 		e.Answered = true
 		e.Arrived = e.Answer.Arrived <= until && !e.Late
 	}

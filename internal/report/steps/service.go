@@ -8,8 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/simdisk"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
@@ -70,12 +69,12 @@ type Action struct {
 
 	Text        string
 	Exchange    *Exchange
-	Statement   *host.Statement
-	Transaction *host.Transaction
+	Statement   *traffic.Statement
+	Transaction *traffic.Transaction
 	Disk        []*simdisk.Operation // with nothing else between them
-	Write       *requests.Write
+	Write       *traffic.Write
 	Port        uint16 // to which a connection was asked for
-	Carried     *requests.Message
+	Carried     *traffic.Message
 	Lost        string        // why
 	Delay       time.Duration // until its data arrives; 0 for the handshake of a connection that is never used
 	Damage      Damage
@@ -100,7 +99,7 @@ func (a *Action) Content() string {
 	case a.Statement != nil:
 		parts = append(parts, a.Statement.SQL, a.Statement.Outcome)
 	case a.Write != nil:
-		parts = append(parts, string(a.Write.Data), strconv.FormatBool(a.Write.Arrived == requests.Never))
+		parts = append(parts, string(a.Write.Data), strconv.FormatBool(a.Write.Arrived == traffic.Never))
 	case a.Carried != nil:
 		parts = append(parts, a.Carried.Title)
 	case a.Kind == Invokes && a.Task.Ending != nil:

@@ -7,8 +7,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -22,7 +21,7 @@ type serviceIndex struct {
 	exchanges  map[uint64]*Exchange // by their requests and their answers
 	statements map[uint64]*Action
 	calls      map[uint64]*clientCall       // by their invocations and their returns
-	writes     map[uint64][]*requests.Write // by the event before
+	writes     map[uint64][]*traffic.Write  // by the event before
 	waitsAfter map[uint64][]*simdisk.Wait   // likewise
 	fates      map[uint64]*sim.TraceEvent   // the first delivery or drop of each send
 	inReset    map[uint64]bool              // sends whose segment a fault has replaced by a reset
@@ -30,7 +29,6 @@ type serviceIndex struct {
 	halting    map[uint64]bool              // turns in which a node halts
 	struck     map[uint64]bool              // events after which a fault meets the operation that it has waited for
 	missing    map[uint64][]*sim.TraceEvent // looks for files that don't exist, by the event before; Detail is the path
-	inTransit  map[uint64]string            // see [StatementsInTransit]
 	deliveries deliveries
 }
 
@@ -47,41 +45,36 @@ func newServiceIndex(w *engine.World, until time.Duration) *serviceIndex {
 	x := &serviceIndex{
 		events: w.Trace().Events, until: until,
 		exchanges: make(map[uint64]*Exchange), statements: make(map[uint64]*Action), calls: make(map[uint64]*clientCall),
-		writes: make(map[uint64][]*requests.Write), waitsAfter: make(map[uint64][]*simdisk.Wait),
+		writes: make(map[uint64][]*traffic.Write), waitsAfter: make(map[uint64][]*simdisk.Wait),
 		fates: make(map[uint64]*sim.TraceEvent), halting: make(map[uint64]bool),
 		struck: make(map[uint64]bool), missing: make(map[uint64][]*sim.TraceEvent), deliveries: deliveriesOf(w),
-		inTransit: StatementsInTransit(w), inReset: make(map[uint64]bool), heard: make(map[uint64]bool),
+		inReset: make(map[uint64]bool), heard: make(map[uint64]bool),
 	}
-	world := w
-	for _, recorded := range host.Of(world).Requests().Exchanges() {
+	recording := record.Of(w)
+	for _, recorded := range recording.Traffic.Exchanges {
 		exchange := newExchange(recorded, until)
 		for _, m := range recorded.Messages() {
 			x.exchanges[m.Event] = exchange
 		}
 	}
-	for _, write := range host.Of(world).Requests().Writes() {
+	for _, write := range recording.Traffic.Writes {
 		x.writes[write.After] = append(x.writes[write.After], write)
 	}
-	for _, wait := range host.Of(world).DiskWaits() {
+	for _, wait := range recording.DiskWaits {
 		x.waitsAfter[wait.After] = append(x.waitsAfter[wait.After], wait)
 	}
-	for _, m := range host.Of(world).MissingFiles() {
+	for _, m := range recording.MissingFiles {
 		look := &sim.TraceEvent{ID: m.After, Cause: m.Cause, At: m.At, Node: m.Node, Detail: m.Path}
 		x.missing[m.After] = append(x.missing[m.After], look)
 	}
-	for _, id := range w.Servers() {
-		database := host.Of(world).Database(int(id))
-		if database != nil {
-			x.addStatements(database.Transactions())
-		}
-	}
+	x.addStatements(recording.Traffic.Transactions)
 	for i := range x.events {
 		e := &x.events[i]
 		if (e.Kind == sim.DeliverEvent || e.Kind == sim.DropEvent) && x.fates[e.Cause] == nil {
 			x.fates[e.Cause] = e
 		}
 		if e.Kind == sim.FaultEvent {
-			x.struck[record.Of(world).Injection(e.ID).After] = true
+			x.struck[recording.Injection(e.ID).After] = true
 		}
 		if e.Kind == sim.FaultEvent && e.Name == "reset" {
 			x.inReset[e.Cause] = true
@@ -94,7 +87,7 @@ func newServiceIndex(w *engine.World, until time.Duration) *serviceIndex {
 	return x
 }
 
-func (x *serviceIndex) addStatements(transactions []*host.Transaction) {
+func (x *serviceIndex) addStatements(transactions []*traffic.Transaction) {
 	for _, t := range transactions {
 		for i, id := range t.Events {
 			a := actionOf(Queries, &x.events[id-1])
@@ -120,7 +113,7 @@ func (x *serviceIndex) addCalls(calls Calls) {
 			c := &clientCall{operation: calls.Operation(e), overlaps: len(own) > 0}
 			x.calls[e.ID] = c
 			open[node] = append(own, c)
-		case e.Kind == requests.RequestEvent && len(own) == 1 && !x.exchanges[e.ID].Greets:
+		case e.Kind == traffic.RequestEvent && len(own) == 1 && !x.exchanges[e.ID].Greets:
 			own[0].decoded = true
 		case e.Kind == sim.ReturnEvent:
 			n := slices.IndexFunc(own, func(c *clientCall) bool { return c.operation == calls.Operation(e) })

@@ -11,10 +11,8 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/plugin/versions"
-	"seedbed.example/internal/realcode/host"
-	"seedbed.example/internal/realcode/requests"
-	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim"
 	"seedbed.example/storage"
 )
@@ -26,7 +24,7 @@ type serviceReader struct {
 	service Service
 	origin  time.Duration
 
-	ofTransaction map[*host.Transaction]*Task
+	ofTransaction map[*traffic.Transaction]*Task
 	lastRequest   map[sim.NodeID]*Task
 	versions      map[sim.NodeID]string     // with which programs start next
 	arrivals      map[uint64][]*Action      // that are added after an event
@@ -49,7 +47,7 @@ func ReadService(w *engine.World, origin, until time.Duration) *Service {
 	}
 	r := &serviceReader{
 		attribution: newAttribution(w), serviceIndex: newServiceIndex(w, until), origin: origin,
-		ofTransaction: make(map[*host.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
+		ofTransaction: make(map[*traffic.Transaction]*Task), lastRequest: make(map[sim.NodeID]*Task),
 		versions: make(map[sim.NodeID]string), arrivals: make(map[uint64][]*Action), diskWaits: make(map[sim.NodeID][]diskWait),
 		awaited: make(map[*sim.TraceEvent]bool), directories: make(map[string]bool),
 	}
@@ -58,7 +56,7 @@ func ReadService(w *engine.World, origin, until time.Duration) *Service {
 		e := &r.events[i]
 		// The turn of a violation goes on. What a server does in it is of interest, but not the next request of a client.
 		violated = violated || e.Kind == sim.ViolationEvent
-		if violated && (e.Kind == sim.InvokeEvent || e.Kind == requests.RequestEvent) {
+		if violated && (e.Kind == sim.InvokeEvent || e.Kind == traffic.RequestEvent) {
 			break
 		}
 		if e.At <= until {
@@ -109,16 +107,16 @@ func (r *serviceReader) read(e *sim.TraceEvent) {
 		r.ofEvent[e.ID] = r.send(e)
 		r.readSend(e)
 	case sim.DeliverEvent:
-		if !r.deliveries.needless(host.Of(r.world).PacketOf(e.Cause), e.ID) {
+		if !r.deliveries.needless(r.packets[e.Cause], e.ID) {
 			r.deliver(e)
 		}
 	case sim.TimerEvent:
 		if e.Cause != 0 && isSignal(&r.events[e.Cause-1]) && r.events[e.Cause-1].At == e.At { // its handler runs now
 			r.ofTurn[e.ID] = r.ofTurn[e.Cause]
 		}
-	case requests.RequestEvent:
+	case traffic.RequestEvent:
 		r.readRequest(e)
-	case requests.AnswerEvent:
+	case traffic.AnswerEvent:
 		r.readAnswer(e)
 	case sim.InvokeEvent, sim.ReturnEvent:
 		r.readOperation(e)
@@ -247,7 +245,7 @@ func (r *serviceReader) readNote(e *sim.TraceEvent) {
 	a := r.statements[e.ID]
 	if a == nil {
 		// A database logs only its start, which has an action of its own, as an exit has.
-		if !r.isDatabase(e.Node) && (e.Detail != host.ProgramEnded || !r.halting[e.Cause]) {
+		if !r.isDatabase(e.Node) && (e.Detail != record.ProgramEnded || !r.halting[e.Cause]) {
 			r.add(r.taskOf(e), textAction(Prints, e, LimitLine(e.Detail)))
 		}
 		return
@@ -303,8 +301,7 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	if t == nil {
 		return
 	}
-	world := r.world
-	p := host.Of(world).PacketOf(e.ID)
+	p := r.packets[e.ID]
 	a := actionOf(Sends, e)
 	end := r.fates[e.ID]
 	if end != nil && end.Kind == sim.DropEvent {
@@ -320,7 +317,7 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	case p.RST && r.refusesStatement(e):
 		statement := r.events[e.Cause-1].Cause
 		a.Kind, a.Node, a.Peer = Misses, a.Peer, a.Node
-		a.Text, a.Lost = r.inTransit[statement], "the database has closed that connection"
+		a.Text, a.Lost = r.packets[statement].SQL, "the database has closed that connection"
 	case p.RST, r.deliveries.needless(p, e.ID):
 		return
 	case p.Datagram != nil:
@@ -328,7 +325,7 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 	case a.Lost != "" && end.At > e.At && !p.SYN && !r.asksDatabase(e.ID):
 		return // its receiver is down or resets it, which has a line of its own
 	case a.Lost != "" || e.Effect != "" && r.holdsUp(e, p):
-		a.Kind, a.Carried, a.Text = Misses, host.Of(world).Requests().CarriedBy(e.ID), r.inTransit[e.ID]
+		a.Kind, a.Carried, a.Text = Misses, p.Carried, p.SQL
 		a.Delay = 0
 		if a.Lost == "" {
 			arrival := r.deliveries.first(p)
@@ -348,7 +345,8 @@ func (r *serviceReader) readSend(e *sim.TraceEvent) {
 
 // asksDatabase reports whether a send has a statement for a database, and no fault tells what has become of it.
 func (r *serviceReader) asksDatabase(send uint64) bool {
-	return r.inTransit[send] != "" && r.isDatabase(r.events[send-1].Peer.Node()) && !r.inReset[send]
+	p := r.packets[send]
+	return p != nil && p.SQL != "" && r.isDatabase(r.events[send-1].Peer.Node()) && !r.inReset[send]
 }
 
 // refusesStatement reports whether a reset is the answer of a database to a statement.
@@ -361,14 +359,13 @@ func (r *serviceReader) refusesStatement(reset *sim.TraceEvent) bool {
 		return false
 	}
 	// A statement that was carried out may be sent again because its acknowledgment was lost.
-	world := r.world
-	statement := host.Of(world).PacketOf(delivery.Cause)
-	answers := host.Of(world).PacketOf(reset.ID).To == statement.From
+	statement := r.packets[delivery.Cause]
+	answers := r.packets[reset.ID].To == statement.From
 	return answers && !r.deliveries.needless(statement, delivery.ID) && !r.heard[delivery.ID]
 }
 
 // holdsUp reports whether a segment is the first to make the receiver wait for its data.
-func (r *serviceReader) holdsUp(sent *sim.TraceEvent, p *tcp.Packet) bool {
+func (r *serviceReader) holdsUp(sent *sim.TraceEvent, p *traffic.Packet) bool {
 	const noticeable = 3 * time.Millisecond
 	arrival := r.deliveries.first(p)
 	return arrival != nil && !r.awaited[arrival] && arrival.At-sent.At > noticeable
@@ -379,7 +376,7 @@ func (r *serviceReader) opens(event uint64) bool {
 	if event == 0 {
 		return false
 	}
-	p := host.Of(r.world).PacketOf(r.events[event-1].Cause)
+	p := r.packets[r.events[event-1].Cause]
 	return p != nil && p.SYN && !p.ACK
 }
 
@@ -406,7 +403,7 @@ func (r *serviceReader) readEnd(e *sim.TraceEvent) {
 func isSignal(e *sim.TraceEvent) bool { return e.Kind == sim.FaultEvent && e.Name == "signal" }
 
 func (r *serviceReader) readFault(e *sim.TraceEvent) {
-	if e.Name == host.Stale { // it changes nothing, so the attempts around it are repetitions
+	if e.Name == traffic.Stale { // it changes nothing, so the attempts around it are repetitions
 		return
 	}
 	r.afterFault = true

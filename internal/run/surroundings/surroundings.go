@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steer"
 	"seedbed.example/internal/plugin/record"
+	"seedbed.example/internal/plugin/remains"
 	"seedbed.example/internal/run/sabotage"
 	"seedbed.example/sim/history"
 )
@@ -94,6 +95,9 @@ func Of(w *engine.World) *Run {
 // Set gives a new world its surroundings, before anything is added to it.
 func Set(w *engine.World, around Run) {
 	*Of(w) = around
+	if around.KeepRemains {
+		remains.Keep(w)
+	}
 	if w.Trace() != nil {
 		recorder := record.Of(w)
 		recorder.Output, recorder.BreakAt = around.Output, around.BreakAt

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/sim"
 )
 
@@ -12,7 +12,7 @@ import (
 // and maps all depend on the seed. Changed are the package variables that have differed between the runs.
 func onMachines(found diagnosis, d *Difference, changed []string, names map[sim.NodeID]string) diagnosis {
 	const most = 5
-	if d != nil && len(d.First) > 0 && len(d.Second) > 0 && d.First[0].Name == host.SQL {
+	if d != nil && len(d.First) > 0 && len(d.Second) > 0 && d.First[0].Name == traffic.SQL {
 		first, _, _ := strings.Cut(d.First[0].Detail, " -> ")
 		if second, _, _ := strings.Cut(d.Second[0].Detail, " -> "); first == second {
 			return diagnosis{SQL, true, "The runs are the same until PostgreSQL gives different answers to " + first + "."}

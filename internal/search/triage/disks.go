@@ -13,7 +13,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/remains"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/sim"
@@ -56,21 +56,21 @@ func WriteDisks(ctx context.Context, s *runner.Scenario, r *runner.Result, dir s
 }
 
 func writeServer(root *os.Root, w *engine.World, id sim.NodeID) error {
-	remains := host.Of(w).Remains(int(id))
+	kept := remains.Of(w, id)
 	server := fileName(w.Name(id))
-	if err := errors.Join(remains.Err, root.Mkdir(server, 0o777)); err != nil {
+	if err := errors.Join(kept.Err, root.Mkdir(server, 0o777)); err != nil {
 		return err
 	}
-	if remains.Dump != nil {
-		return root.WriteFile(path.Join(server, "dump.sql"), remains.Dump, 0o666)
+	if kept.Dump != nil {
+		return root.WriteFile(path.Join(server, "dump.sql"), kept.Dump, 0o666)
 	}
 	disks := make(map[string]*simdisk.Inode)
-	for _, crash := range remains.Crashes {
+	for _, crash := range kept.Crashes {
 		at := strings.Replace(crash.At.Round(time.Microsecond).String(), "µ", "u", 1)
 		disks["crash-"+at] = crash.Files
 	}
-	if remains.Files != nil {
-		disks["end"] = remains.Files
+	if kept.Files != nil {
+		disks["end"] = kept.Files
 	}
 	for name, files := range disks {
 		if err := (diskWriter{root, path.Join(server, name)}).write("/", files); err != nil {

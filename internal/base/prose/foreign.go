@@ -1,20 +1,18 @@
-package requests
+package prose
 
 import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"seedbed.example/internal/base/prose"
 )
 
-// beginning returns at most the first bytes of a text, as one line that is safe for a terminal.
-func beginning(text string, most int) string {
+// SafeLine returns at most the first bytes of a text, as one line that is safe for a terminal.
+func SafeLine(text string, most int) string {
 	if len(text) > most {
 		text = wholeCharacters(text[:most]) + "..."
 	}
 	// The copy lets go of the rest of the text.
-	return strings.Clone(prose.Escape(text, func(r rune) bool {
+	return strings.Clone(Escape(text, func(r rune) bool {
 		return unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
 	}))
 }
@@ -29,8 +27,8 @@ func wholeCharacters(text string) string {
 	return text
 }
 
-// isText reports whether data is meant for people. It may have been cut off anywhere.
-func isText(data string) bool {
+// IsText reports whether data is meant for people. It may have been cut off anywhere.
+func IsText(data string) bool {
 	binary := func(r rune) bool { return unicode.IsControl(r) && r != '\t' && r != '\n' && r != '\r' }
 	return utf8.ValidString(wholeCharacters(data)) && !strings.ContainsFunc(data, binary)
 }
