@@ -152,7 +152,9 @@ be a directory of Jepsen's store, or - for standard input.`,
 			}
 			if outputs.html != "" || porcupine != "" {
 				checked.History = q.Prepared(recording.History)
-				checked.Faults = recording.Faults
+				for _, f := range recording.Faults {
+					checked.Faults = append(checked.Faults, page.Fault(f))
+				}
 				checked.Initial = checked.History.Len() - recording.History.Len()
 			}
 			unwritten := a.writeCheckPages(c.Context(), checked, &outputs.html, &porcupine)

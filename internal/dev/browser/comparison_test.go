@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	pages "seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/triage"
@@ -29,7 +30,7 @@ func TestPageSwitchesBetweenAFailureAndItsNeighbors(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text strings.Builder
-	page := pages.Page{Scenario: s, Run: r, Neighbors: triage.Neighbors(t.Context(), s, r)}
+	page := runpage.Page{Scenario: s, Run: r, Neighbors: triage.Neighbors(t.Context(), s, r)}
 	if err := page.Write(t.Context(), &text); err != nil {
 		t.Fatal(err)
 	}

@@ -13,10 +13,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/histories/historyfile"
-	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/models"
-	"seedbed.example/sim"
 	"seedbed.example/sim/history"
 )
 
@@ -34,8 +31,8 @@ type Check struct {
 
 	Metadata func(*history.Operation) string // what else is known of an operation; it may be nil
 
-	Faults  []historyfile.RecordedFault // that its file records
-	Initial int                         // how many operations History has before those of the file
+	Faults  []Fault // that its file records
+	Initial int     // how many operations History has before those of the file
 }
 
 // mostOperations is how many operations of a history the page has, besides those that show its violation.
@@ -43,12 +40,8 @@ const mostOperations = 2000
 
 // Write writes the page.
 func (c *Check) Write(out io.Writer) error {
-	p := &run{
-		heading: c.heading(), picture: picture{Parts: []sketch.Part{}, Frames: [][]int64{}, Cuts: []sketch.Cut{}},
-		indexes: make(map[string]int64), Lanes: []lane{}, Texts: []string{}, Events: [][]int64{}, Story: []uint64{},
-		Lines: []line{}, Spans: []span{}, Operations: []operation{}, Statuses: [][]int64{}, Plan: []string{},
-		Orders: ordersOf(c.History, c.Model, 0, clientName),
-	}
+	p := newHistoryData(c.heading())
+	p.Orders = Orders(c.History, c.Model, 0, clientName)
 	shown := c.shownOperations()
 	p.Recorded = prose.LargeCount(c.History.Len(), "operation") + ", " + c.Summary
 	if len(shown) < c.History.Len() {
@@ -56,17 +49,17 @@ func (c *Check) Write(out io.Writer) error {
 	}
 	c.addOperations(p, shown)
 	c.addStory(p)
-	return Viewer(p.Title, []*run{p}).Write(out)
+	return Viewer(p.Title, []*historyData{p}).Write(out)
 }
 
-func (c *Check) heading() heading {
-	h := heading{
+func (c *Check) heading() Heading {
+	h := Heading{
 		Title: c.File + ": " + string(c.Verdict), Scenario: c.File + " as " + c.Property, Verdict: string(c.Verdict),
 	}
 	if c.Verdict == checkers.Unknown {
 		h.Headline = c.Summary
 	}
-	h.addViolations(c.Violations)
+	h.AddViolations(c.Violations)
 	return h
 }
 
@@ -138,7 +131,7 @@ func (c *Check) shownOperations() (shown []shownOperation) {
 }
 
 // addOperations adds a lane for each client, and the events of the calls and returns, with the faults between them.
-func (c *Check) addOperations(p *run, shown []shownOperation) {
+func (c *Check) addOperations(p *historyData, shown []shownOperation) {
 	type moment struct {
 		order     uint64
 		operation int // an index of shown
@@ -152,12 +145,12 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 		if op.Returned != 0 {
 			moments = append(moments, moment{op.Returned, i, true})
 		}
-		p.Operations = append(p.Operations, operation{
+		p.Operations = append(p.Operations, Operation{
 			Text: c.request(op.Operation), Outcome: op.Outcome.String(), Wrong: op.wrong, Evidence: op.evidence,
 		})
 	}
 	for _, client := range sorted.From(maps.Keys(lanes)) {
-		p.Lanes = append(p.Lanes, lane{Name: clientName(client), Client: true})
+		p.Lanes = append(p.Lanes, Lane{Name: clientName(client), Client: true})
 		lanes[client] = int64(len(p.Lanes))
 	}
 	sorted.Func(moments, func(a, b moment) int { return cmp.Compare(a.order, b.order) })
@@ -173,9 +166,9 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 		addFaultsBefore(m.order)
 		op, drawn := shown[m.operation], &p.Operations[m.operation]
 		id := uint64(len(p.Events) + 1)
-		at, kind, name, cause := op.Call, sim.InvokeEvent, drawn.Text, uint64(0)
+		at, kind, name, cause := op.Call, invokeEvent, drawn.Text, uint64(0)
 		if m.returns {
-			at, kind, name, cause = op.Return, sim.ReturnEvent, drawn.Outcome, drawn.Call
+			at, kind, name, cause = op.Return, returnEvent, drawn.Outcome, drawn.Call
 			drawn.Return, drawn.Answer = id, c.answer(op.Operation)
 		} else {
 			drawn.Call = id
@@ -190,9 +183,9 @@ func (c *Check) addOperations(p *run, shown []shownOperation) {
 			at -= origin
 		}
 		p.End = max(p.End, at)
-		none := p.text("")
+		none := p.IndexOf("")
 		p.Events = append(p.Events, []int64{
-			int64(p.End), p.text(string(kind)), lanes[op.Client], 0, int64(cause), p.text(name), none, none,
+			int64(p.End), p.IndexOf(kind), lanes[op.Client], 0, int64(cause), p.IndexOf(name), none, none,
 		})
 	}
 	addFaultsBefore(math.MaxUint64)
@@ -235,9 +228,9 @@ func (c *Check) answer(op *history.Operation) string {
 }
 
 // addStory adds the lines about the operations of the counterexample. Without one, the diagram has all operations.
-func (c *Check) addStory(p *run) {
+func (c *Check) addStory(p *historyData) {
 	at := func(event uint64) time.Duration { return time.Duration(p.Events[event-1][0]) }
-	hasEvidence := slices.ContainsFunc(p.Operations, func(o operation) bool { return o.Evidence })
+	hasEvidence := slices.ContainsFunc(p.Operations, func(o Operation) bool { return o.Evidence })
 	for _, o := range p.Operations {
 		if hasEvidence && !o.Evidence {
 			continue

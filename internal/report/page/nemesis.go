@@ -5,15 +5,19 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"seedbed.example/internal/histories/historyfile"
-	"seedbed.example/internal/report/explain"
-	"seedbed.example/sim"
 )
+
+// A Fault is an event of Jepsen's nemesis in a history.
+type Fault struct {
+	Name  string        // such as "start-partition"
+	Value string        // as the file has it, or ""
+	At    time.Duration // 0 if it has no time
+	After uint64        // how many calls and returns precede it
+}
 
 // shownFaults returns the actions of Jepsen's nemesis among some operations, and the last one before them. An invocation is
 // joined with its completion, which has the same name.
-func (c *Check) shownFaults(operations []shownOperation) (faults []historyfile.RecordedFault) {
+func (c *Check) shownFaults(operations []shownOperation) (faults []Fault) {
 	const most = 500
 	if len(operations) == 0 {
 		return nil
@@ -30,7 +34,7 @@ func (c *Check) shownFaults(operations []shownOperation) (faults []historyfile.R
 			action := &faults[len(faults)-1]
 			action.Value, invoked = cmp.Or(f.Value, action.Value), false
 		case f.After+1 < first:
-			faults, invoked = []historyfile.RecordedFault{f}, true
+			faults, invoked = []Fault{f}, true
 		case f.After <= last:
 			faults, invoked = append(faults, f), true
 		}
@@ -40,18 +44,20 @@ func (c *Check) shownFaults(operations []shownOperation) (faults []historyfile.R
 
 // addFault adds the event of a fault, and marks it on the timeline. As for operations, the order of the lines decides if its
 // time does not fit.
-func (p *run) addFault(f historyfile.RecordedFault, origin time.Duration, timed bool) {
+func (p *historyData) addFault(f Fault, origin time.Duration, timed bool) {
 	if timed && f.At >= origin && uint64(f.At-origin) < exactTimes {
 		p.End = max(p.End, f.At-origin)
 	}
 	text := strings.TrimSpace(f.Name + " " + f.Value)
-	p.Events = append(p.Events, []int64{int64(p.End), p.text(string(sim.FaultEvent)), 0, 0, 0, p.text(f.Name), p.text(text), p.text("")})
-	p.Spans = append(p.Spans, span{Kind: string(explain.FaultEpisode), Text: text, Began: p.End, Ended: p.End + 1})
+	p.Events = append(p.Events, []int64{
+		int64(p.End), p.IndexOf(faultEvent), 0, 0, 0, p.IndexOf(f.Name), p.IndexOf(text), p.IndexOf(""),
+	})
+	p.Spans = append(p.Spans, Span{Kind: faultSpan, Text: text, Began: p.End, Ended: p.End + 1})
 	p.faults = append(p.faults, line{At: p.End, Event: uint64(len(p.Events)), Text: "nemesis: " + text})
 }
 
 // addFaultLines adds to a story the faults within it, and the last one before it. The diagram of a page without a story gets all.
-func (p *run) addFaultLines(hasEvidence bool) {
+func (p *historyData) addFaultLines(hasEvidence bool) {
 	if len(p.Story) == 0 {
 		return
 	}

@@ -24,8 +24,11 @@ func TestPageOfAHistoryHasTheFaultsOfItsFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &Check{History: recording.History, Faults: recording.Faults, Notation: func(text string) string { return text }}
-	p := &run{indexes: make(map[string]int64)}
+	c := &Check{History: recording.History, Notation: func(text string) string { return text }}
+	for _, f := range recording.Faults {
+		c.Faults = append(c.Faults, Fault(f))
+	}
+	p := newHistoryData(Heading{})
 	c.addOperations(p, c.shownOperations())
 
 	var got []string

@@ -15,7 +15,6 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/run/runner"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -31,13 +30,9 @@ func WriteOrders(out io.Writer, h *history.History, model models.Model) error {
 	return newDrawing(h, 0, clientName).write(out, h, model)
 }
 
-// orders returns the page of the history of a run, "" if it has none.
-func orders(r *runner.Result) string {
-	name := func(client int) string { return r.World.Name(r.World.Clients()[client-1]) }
-	return ordersOf(r.World.History(), r.Model, r.Simulated, name)
-}
-
-func ordersOf(h *history.History, model models.Model, end time.Duration, name func(client int) string) string {
+// Orders returns the page of [WriteOrders] for a part of another page, or "" if the model or the size of the history allows
+// none. Its timeline lasts at least until end.
+func Orders(h *history.History, model models.Model, end time.Duration, name func(client int) string) string {
 	const most = 2000 // operations that a person may want to see
 	if model.Porcupine.Step == nil || h.Len() == 0 || h.Len() > most || model.Accepts(h) != nil {
 		return ""

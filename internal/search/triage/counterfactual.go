@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
@@ -31,7 +31,7 @@ func configOf(r *runner.Result) runner.Config {
 }
 
 // Page returns the page of a recorded run, which can compare that with runs without its injected bug.
-func Page(s *runner.Scenario, r *runner.Result, neighbors ...explain.Neighbor) page.Page {
+func Page(s *runner.Scenario, r *runner.Result, neighbors ...explain.Neighbor) runpage.Page {
 	repaired := func(ctx context.Context, after uint64) (*runner.Result, error) {
 		config := configOf(r)
 		if after == 0 {
@@ -42,5 +42,5 @@ func Page(s *runner.Scenario, r *runner.Result, neighbors ...explain.Neighbor) p
 	record := func(ctx context.Context, other *runner.Result) (*runner.Result, error) {
 		return counterfactual(ctx, s, r, configOf(other), 0)
 	}
-	return page.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired, Record: record}
+	return runpage.Page{Scenario: s, Run: r, Neighbors: neighbors, Repaired: repaired, Record: record}
 }

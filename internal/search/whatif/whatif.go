@@ -17,7 +17,7 @@ import (
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/report/explain"
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/judge"
@@ -119,7 +119,7 @@ func (s *Session) answer(ctx context.Context, text []byte) (*answer, error) {
 	run := last.Result
 	neighbors := triage.Neighbors(ctx, s.scenario, run)
 	last.causes = causesOf(run, neighbors)
-	data, err := page.Data(ctx, triage.Page(s.scenario, run, neighbors...))
+	data, err := runpage.Data(ctx, triage.Page(s.scenario, run, neighbors...))
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ import (
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/child"
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 )
@@ -146,7 +146,7 @@ func TestFigures(t *testing.T) {
 	if s := Sections(r); len(s) != 1 || len(s[0].Charts) != 3 || len(s[0].Charts[2].Series) != 2 {
 		t.Errorf("the page has %+v", s)
 	}
-	data, err := page.Data(t.Context(), page.Page{Scenario: h.Scenario, Run: r})
+	data, err := runpage.Data(t.Context(), runpage.Page{Scenario: h.Scenario, Run: r})
 	if unused := strings.Count(string(data), `"unused":true`); err != nil || unused != 4 {
 		t.Errorf("the page leaves out %d servers, want the four services: %v", unused, err)
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/triage"
@@ -158,19 +158,19 @@ func (a *answer) run(ctx context.Context, known []*runner.Scenario, e *Experimen
 	a.Failed, a.Run, a.Stage = t.Verdict == checkers.Violated, e.planned(t.Result), t.stage()
 	faulty := t.faulty()
 	if faulty == nil {
-		a.Page, err = page.Data(ctx, t.page())
+		a.Page, err = runpage.Data(ctx, t.page())
 		return err
 	}
 	other, err := try(ctx, known, faulty)
 	if err != nil { // the user has chosen parameters that only the correct variant allows
-		a.Page, err = page.Data(ctx, t.page())
+		a.Page, err = runpage.Data(ctx, t.page())
 		return err
 	}
-	a.Page, err = page.CorrectedData(ctx, t.page(), other.page())
+	a.Page, err = runpage.CorrectedData(ctx, t.page(), other.page())
 	return err
 }
 
-func (t *trial) page() page.Page { return triage.Page(t.scenario, t.Result) }
+func (t *trial) page() runpage.Page { return triage.Page(t.scenario, t.Result) }
 
 func pageFile(ctx context.Context, known []*runner.Scenario, e *Experiment) (string, error) {
 	t, err := try(ctx, known, e)

@@ -1,3 +1,3 @@
-package page
+package runpage
 
 var FindBug = Page.findBug

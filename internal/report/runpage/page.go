@@ -1,4 +1,4 @@
-package page
+package runpage
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/run/runner"
 )
 
@@ -39,7 +40,7 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 		if correct != nil {
 			runs = append(runs, newRun(p.Scenario, correct, findings{instead: instead(p.Run, correct, bug)}))
 		}
-		return Viewer(shown.Title, runs).Write(out)
+		return page.Viewer(shown.Title, runs).Write(out)
 	}
 	shown.Name = "The failure"
 	for _, n := range p.Neighbors {
@@ -53,7 +54,7 @@ func (p Page) Write(ctx context.Context, out io.Writer) error {
 			runs = append(runs, other)
 		}
 	}
-	return Viewer(shown.Title, runs).Write(out)
+	return page.Viewer(shown.Title, runs).Write(out)
 }
 
 // recorded returns a run with its trace, or nil.
@@ -77,11 +78,6 @@ func instead(failing, correct *runner.Result, bug []explain.Line) []explain.Line
 		return nil
 	}
 	return explain.Instead(failing, correct, bug)
-}
-
-// Viewer returns the document that shows one run, or compares it with others. Runs is a list of what [Data] returns.
-func Viewer(title string, runs any) Document {
-	return Document{Title: title, Body: `<div id="viewer"></div>`, Main: "main.js", Data: runs}
 }
 
 // Data returns a recorded run as the script of a page reads it. It may repeat the run to find its injected bug.

@@ -1,4 +1,4 @@
-package page_test
+package runpage_test
 
 import (
 	"bytes"

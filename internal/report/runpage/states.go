@@ -1,4 +1,4 @@
-package page
+package runpage
 
 import (
 	"seedbed.example/internal/base/prose"

@@ -1,13 +1,10 @@
-package page_test
+package runpage_test
 
 import (
 	"encoding/json"
-	"io"
-	"strings"
 	"testing"
-	"testing/fstest"
 
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/bundled"
@@ -30,7 +27,7 @@ func TestEachScenarioHasAPictureAndKeepsItsHash(t *testing.T) {
 			if plain.Hash != recorded.Hash || plain.Verdict != recorded.Verdict {
 				t.Errorf("%v with hash %v, but recorded %v with %v", plain.Verdict, plain.Hash, recorded.Verdict, recorded.Hash)
 			}
-			text, err := page.Data(t.Context(), triage.Page(s, recorded))
+			text, err := runpage.Data(t.Context(), triage.Page(s, recorded))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -42,17 +39,5 @@ func TestEachScenarioHasAPictureAndKeepsItsHash(t *testing.T) {
 				t.Errorf("%d states, and %d key events for %d operations", len(data.Frames), len(data.Story), recorded.Operations)
 			}
 		})
-	}
-}
-
-func TestDocumentNamesModulesThatAreMissingOrDouble(t *testing.T) {
-	for want, sources := range map[string]fstest.MapFS{
-		"no module lost.js": {"own.js": {Data: []byte("import { x } from './lost.js'\n")}},
-		"are called dom.js": {"own.js": {}, "dom.js": {}},
-	} {
-		err := page.Document{Main: "own.js", Sources: sources}.Write(io.Discard)
-		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
-		}
 	}
 }

@@ -1,11 +1,11 @@
-package page_test
+package runpage_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"seedbed.example/internal/report/page"
+	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/search/replayer"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/triage"
@@ -56,7 +56,7 @@ func TestBugIsFoundInTheStepsInWhichItActs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		lines := page.FindBug(triage.Page(scenario, replay.Result), t.Context())
+		lines := runpage.FindBug(triage.Page(scenario, replay.Result), t.Context())
 		if len(lines) != len(want) {
 			t.Errorf("%s: got %+v, want %q", mistake, lines, want)
 			continue

@@ -1,4 +1,4 @@
-package page
+package runpage
 
 import (
 	"cmp"
@@ -8,7 +8,7 @@ import (
 	"seedbed.example/internal/report/explain"
 )
 
-// A line is a step of the explanation. Its type in the scripts is Line, in web/run.js.
+// A line is a step of the explanation. Its type in the scripts is Line, in web/run.js of package page.
 type line struct {
 	At         time.Duration `json:"at"`
 	Text       string        `json:"text"`

@@ -1,4 +1,4 @@
-package page
+package runpage
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// A damage is what a crash has done to one file. Its type in the scripts is Damage, in web/run.js.
+// A damage is what a crash has done to one file. Its type in the scripts is Damage, in web/run.js of package page.
 type damage struct {
 	Event  uint64   `json:"event"` // the crash
 	File   string   `json:"file"`

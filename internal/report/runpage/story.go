@@ -1,4 +1,4 @@
-package page
+package runpage
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -138,7 +139,7 @@ func (p *run) tellAll(events []sim.TraceEvent, told map[uint64]bool) {
 // slowest adds what the slowest operation has caused until it returned. Of several it is the last one, long after the faults.
 func (p *run) slowest(events []sim.TraceEvent, told map[uint64]bool) {
 	const most = 80
-	var slowest operation
+	var slowest page.Operation
 	took := int64(-1)
 	for _, o := range p.Operations {
 		if o.Return == 0 {
