@@ -40,7 +40,7 @@ var layers = [][]string{
 // the tools of this repository, may import all.
 var wings = map[string][]string{
 	"internal/realcode": {
-		"sim", "sim/postgres", "scenarios/web", "simtest", // the faces of real code
+		"sim", "sim/postgres", "sim/redis", "scenarios/web", "simtest", // the faces of real code
 		"internal/search/executor", "internal/search/diagnosis", "internal/search/doctor",
 	},
 	"internal/gotest":    nil,

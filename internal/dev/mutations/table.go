@@ -205,7 +205,7 @@ var table = []mutation{
 	},
 	{
 		"used-process-confirms", executor + "/executor.go",
-		"!host.Of(tried.World).Children().Reused()", "!(false && host.Of(tried.World).Children().Reused())",
+		"!tried.Inventory().ReusedProcess", "!(false && tried.Inventory().ReusedProcess)",
 		[]tests{{machines, "IsNotConfirmed"}},
 	},
 	{
