@@ -16,9 +16,12 @@ const (
 
 // isEngine reports whether a package is sim, or one of those whose face it is. All of their code is simulated.
 func isEngine(p *types.Package) bool {
+	behindFace := []string{
+		"core/engine", "core/callstack", "plugin/record", "plugin/watch", "plugin/conduct", "plugin/life", "plugin/versions",
+		"run/shadow", "realcode/host",
+	}
 	name, ok := strings.CutPrefix(p.Path(), module+"internal/")
-	return p.Path() == engine ||
-		ok && slices.Contains([]string{"engine", "host", "record", "watch", "conduct", "shadow", "callstack"}, name)
+	return p.Path() == engine || ok && slices.Contains(behindFace, name)
 }
 
 // buildsWorlds reports whether a function returns a Setup.

@@ -146,8 +146,10 @@ var (
 		pgregory.net/rapid go.uber.org/zap github.com/sirupsen/logrus github.com/rs/zerolog github.com/prometheus
 		google.golang.org/protobuf/internal`)
 	ownMachinery = strings.Fields(`sim sim/choice sim/faults sim/live sim/postgres sim/redis clock network storage scenarios
-		protocols/wal protocols/internal/batch`)
-	ownLayers = strings.Fields(`internal/core/ internal/plugin/ internal/run/ internal/realcode/`) // all their packages
+		protocols/wal protocols/internal/batch internal/core/engine internal/core/simdisk internal/core/simnet
+		internal/core/checklog internal/core/choicelog internal/plugin/record internal/plugin/watch internal/plugin/conduct
+		internal/plugin/life internal/plugin/versions`)
+	ownLayers = strings.Fields(`internal/run/ internal/realcode/`) // all their packages
 )
 
 func isMachinery(t reflect.Type) bool {
