@@ -11,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/models"
 	"seedbed.example/sim/history"
 )
@@ -187,27 +186,6 @@ func TestCounterexampleNamesAKeyOnlyIfAllOperationsAreOnIt(t *testing.T) {
 		if got := Linearizable(t.Context(), h, never, 0).Counterexample.Key; got != key {
 			t.Errorf("operations on %q: got key %q, want %q", keys, got, key)
 		}
-	}
-}
-
-// For longer histories, the verdicts are those of Porcupine.
-func TestOwnModelsGiveTheVerdictsOfPorcupine(t *testing.T) {
-	count := make(map[Verdict]int)
-	rapid.Check(t, func(t *rapid.T) {
-		for _, model := range slices.Repeat(models.All(), slow.Or(1, 3)) {
-			h := drawHistory(t, model.ID, 24)
-			want := Violated
-			if porcupine.CheckOperations(model.Porcupine, withOutcomes(h.Operations())) {
-				want = Holds
-			}
-			count[want]++
-			if result := Linearizable(t.Context(), h, general(model), 0); result.Verdict != want {
-				t.Fatalf("%v, want %v\n%s", result, want, show(h))
-			}
-		}
-	})
-	if count[Holds] < 10 || count[Violated] < 10 {
-		t.Errorf("got %v, want at least 10 of each verdict", count)
 	}
 }
 

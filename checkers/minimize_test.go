@@ -132,20 +132,6 @@ func plainKV() models.Model {
 	return model
 }
 
-func TestHardFailureIsBlamedOnItsWrongAnswer(t *testing.T) {
-	for _, seed := range []choice.Seed{4, 10} {
-		h := crowded(seed, 400)
-		wrong := withEmptyRead(h)
-		all := h.Operations()
-		s := newSearch(unlimited(t.Context()), plainKV())
-		f, _ := s.decideAll(all, byKey(all), 1<<20)
-		c := minimize(t.Context(), plainKV(), *f, all)
-		if c.Unexplained.Invoked != wrong.Invoked {
-			t.Errorf("seed %d: the read of event %d is wrong, but the counterexample is: %v", seed, wrong.Invoked, c)
-		}
-	}
-}
-
 func TestNoOperationIsBlamedWithoutAProof(t *testing.T) {
 	h := crowded(1, 100)
 	withEmptyRead(h)

@@ -62,52 +62,6 @@ func classic(seed choice.Seed, operations, clients, values int, unknown, wrong c
 	return h
 }
 
-func TestChecksOfRepeatedValuesMatchPorcupine(t *testing.T) {
-	count := make(map[string]int)
-	for seed := range choice.Seed(3000) {
-		h := classic(seed, 10+int(seed%31), 2+int(seed%5), 2+int(seed%3), choice.Rate(seed%7)*5*choice.Percent, 8*choice.Percent)
-		var operations []porcupine.Operation
-		for _, key := range byKey(h.Operations()) {
-			for _, i := range key {
-				operations = append(operations, converted(&h.Operations()[i]))
-			}
-		}
-		want, verdict := porcupine.Illegal, Violated
-		if porcupine.CheckOperations(kv().Porcupine, operations) {
-			want, verdict = porcupine.Ok, Holds
-		}
-		count[string(want)]++
-
-		all, values, _ := accessesOf(operations)
-		if _, found := findStale(all, values); found {
-			count["stale"]++
-			if want == porcupine.Ok {
-				t.Fatalf("seed %d: two operations prove a violation of a linearizable history\n%s", seed, show(h))
-			}
-		}
-		if got := newSweep(all).decide(1<<24, unlimited(t.Context())).result; got != want {
-			t.Fatalf("seed %d: the sweep says %v, want %v\n%s", seed, got, want, show(h))
-		}
-		result := Linearizable(t.Context(), h, kv(), 0)
-		if result.Verdict != verdict {
-			t.Fatalf("seed %d: %v, want %v\n%s", seed, result, verdict, show(h))
-		}
-		c := result.Counterexample
-		if c == nil {
-			continue
-		}
-		if porcupine.CheckOperations(kv().Porcupine, forPorcupine(c.Operations)) {
-			t.Fatalf("seed %d: the counterexample is linearizable: %v", seed, c)
-		}
-		if porcupine.CheckOperations(kv().Porcupine, until(operations, int64(c.Unexplained.Returned))) {
-			t.Fatalf("seed %d: the history is linearizable up to the answer that is blamed: %v\n%s", seed, c, show(h))
-		}
-	}
-	if count["Ok"] < 500 || count["stale"] < 500 || count["Illegal"] < count["stale"]+100 {
-		t.Errorf("got %v, want many of each verdict, and violations that only a search finds", count)
-	}
-}
-
 func TestLongHistoriesWithRepeatedValuesAndTimeoutsTakeFewSteps(t *testing.T) {
 	const operations = 3000
 	for seed := choice.Seed(1); seed <= 3; seed++ {

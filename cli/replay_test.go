@@ -2,11 +2,14 @@ package cli
 
 import (
 	"context"
+	"flag"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/bundled"
@@ -25,46 +28,73 @@ func replayed(t *testing.T, known []*runner.Scenario, text string, flags ...stri
 	return out.String()
 }
 
+var rewrite = flag.Bool("rewrite", false, "write the reports in testdata/edited again")
+
+// These edits make a file expect a violation that no run has. Each is a regular expression, and what replaces it.
+var (
+	otherChecker = []string{`"checker": "linearizability"`, `"checker": "sessions"`}
+	otherKind    = []string{`"kind": "[^"]*"`, `"kind": "torn read"`}
+)
+
 // A file may have been edited, and the code changed. The report says only what is known.
 func TestReplayOfEditedFile(t *testing.T) {
+	shorter := []string{`"for":"200ms"`, `"for":"20ms"`}
+	withoutSteps := []string{`(?s),\n  "steps": \{.*?\n  \}`, ""}
+	noViolation := []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}
+	exact := []string{"--exact"}
+	correct := []string{`"mistake": "raft.leaseClock",`, ""}
+	for name, c := range map[string]struct{ edits, flags []string }{
+		"no-change":             {},
+		"another-hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}},
+		"only-the-steps-fail":   {edits: shorter, flags: exact},
+		"shorter-partition":     {edits: append(withoutSteps, shorter...), flags: exact},
+		"shorter-own-code":      {edits: append(correct, shorter...)},
+		"without-the-mistake":   {flags: []string{"--correct"}},
+		"expects-no-violation":  {edits: noViolation},
+		"expects-another-one":   {edits: otherChecker, flags: exact},
+		"expects-another-kind":  {edits: otherKind, flags: exact},
+		"holds-as-expected":     {edits: append(noViolation, correct...)},
+		"a-choice-of-no-client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), flags: exact},
+		"depends-on-its-seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...)},
+	} {
+		t.Run(name, func(t *testing.T) { checkReplayOfEditedFile(t, name, c.edits, c.flags...) })
+	}
+}
+
+// variableLines are the lines of a report that have a temporary path, or the time that the command has taken.
+var variableLines = regexp.MustCompile(`(?m)^.*(edited\.json| simulated in ).*\n`)
+
+// checkReplayOfEditedFile compares the report about a stored failure with testdata/edited/NAME.txt. Edits has pairs of a
+// regular expression and what replaces it in the file.
+func checkReplayOfEditedFile(t *testing.T, name string, edits []string, flags ...string) {
 	text, err := os.ReadFile("../internal/search/explore/testdata/repros/raft.leaseClock.repro.json")
 	if err != nil {
 		t.Fatal(err)
 	}
-	shorter := []string{`"for":"200ms"`, `"for":"20ms"`}
-	withoutSteps := []string{`(?s),\n  "steps": \{.*?\n  \}`, ""}
-	exact := []string{"--exact"}
-	correct := []string{`"mistake": "raft.leaseClock",`, ""}
-	for name, c := range map[string]struct {
-		edits []string // pairs of regular expressions and what replaces them
-		flags []string
-		want  string
-	}{
-		"no change":             {want: "Reproduced: the run is the same as the saved one, event for event."},
-		"another hash":          {edits: []string{`"traceHash": "[0-9a-f]+"`, `"traceHash": "0000000000000000"`}, want: "The file still fails. It is not the run that was saved"},
-		"only the steps fail":   {edits: shorter, flags: exact, want: "The file still fails with its list of steps, but no longer with its plan."},
-		"shorter partition":     {edits: append(withoutSteps, shorter...), flags: exact, want: "unknown: the bug raft.leaseClock is still injected, but the saved run no longer triggers it"},
-		"shorter, own code":     {edits: append(correct, shorter...), want: "The file passes: its run holds, and there is no violation in "},
-		"without the mistake":   {flags: []string{"--correct"}, want: "Without injected bug raft.leaseClock this run holds; with it, the saved run violated linearizability."},
-		"expects no violation":  {edits: []string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, want: "The file fails, but its run held when it was saved."},
-		"expects another one":   {edits: []string{`"checker": "linearizability"`, `"checker": "sessions"`}, want: "The file still fails in another way: the saved run violated sessions, stale value."},
-		"expects another kind":  {edits: []string{`"kind": "[^"]*"`, `"kind": "torn read"`}, want: "The file still fails in another way: the saved run violated linearizability, torn read."},
-		"holds as expected":     {edits: append([]string{`(?s)"violation": \{.*?\n  \}`, `"violation": null`}, correct...), want: "The file holds. Its list of steps no longer runs whole"},
-		"a choice of no client": {edits: append([]string{`client 3 operation`, `client 9 operation`}, correct...), flags: exact, want: "unknown: faults or choices of the saved run no longer apply\n  not used: rand, client 9 operation, #0"},
-		"depends on its seed":   {edits: append([]string{`"choices": "zero",`, ""}, correct...), want: " near its faults"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			edited := string(text)
-			for i := 0; i < len(c.edits); i += 2 {
-				before := edited
-				if edited = regexp.MustCompile(c.edits[i]).ReplaceAllString(edited, c.edits[i+1]); edited == before {
-					t.Fatalf("the file has no %s", c.edits[i])
-				}
-			}
-			if got := replayed(t, bundled.All(), edited, c.flags...); !strings.Contains(got, c.want) {
-				t.Errorf("want %q:\n%s", c.want, got)
-			}
-		})
+	edited := string(text)
+	for i := 0; i < len(edits); i += 2 {
+		before := edited
+		edited = regexp.MustCompile(edits[i]).ReplaceAllString(edited, edits[i+1])
+		if edited == before {
+			t.Fatalf("the file has no %s", edits[i])
+		}
+	}
+	report := replayed(t, bundled.All(), edited, flags...)
+	got := strings.TrimSpace(variableLines.ReplaceAllString(report, "")) + "\n"
+
+	golden := filepath.Join("testdata", "edited", name+".txt")
+	if *rewrite {
+		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, err := os.ReadFile(golden)
+	if err != nil {
+		t.Fatal(err)
+	}
+	diff := cmp.Diff(string(want), got)
+	if diff != "" {
+		t.Errorf("(-want +got; if the change is intended, run this test with -rewrite):\n%s", diff)
 	}
 }
 

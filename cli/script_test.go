@@ -20,9 +20,9 @@ func TestMain(m *testing.M) {
 	})
 }
 
-// TestScripts runs the scripts in testdata/script, which run the command and check its
+// TestQuickScripts runs the scripts in testdata/script, which run the command and check its
 // output. $REPROS is a directory with a shrunk run for each mistake, and $CHECKOUT the root of the module.
-func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
+func TestQuickScripts(t *testing.T) { runScripts(t, "testdata/script") }
 
 // TestScriptsWithOwnScenario runs the command with a scenario that is very different
 // from the built-in ones.

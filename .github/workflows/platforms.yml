@@ -57,6 +57,11 @@ jobs:
       # Each of the following steps runs even if an earlier one has failed.
       - name: The root module
         run: go test -vet=off -timeout 30m ./...
+      - name: The long tests of the bundled scenarios, and the files of earlier releases
+        if: ${{ !cancelled() }}
+        run: |
+          go test -vet=off -timeout 30m -tags long ./internal/teach/bundled ./internal/search/explore
+          go test -vet=off -timeout 30m -tags long -run '^TestFrozenFilesOpen$' ./internal/dev/compatibility
       - name: The bundled scenarios have the trace hashes of amd64
         if: ${{ !cancelled() }}
         run: go run ./internal/dev/hashes scenarios

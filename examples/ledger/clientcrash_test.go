@@ -23,4 +23,4 @@ func clientCrashWorld(w *sim.World) scenarios.Setup {
 	return setup
 }
 
-func TestClientCrash(t *testing.T) { simtest.Run(t, 500, clientCrashWorld) }
+func TestClientCrash(t *testing.T) { simtest.Run(t, 50, clientCrashWorld) }

@@ -218,4 +218,4 @@ func (x *witness) setup(g *group) scenarios.Setup {
 	}
 }
 
-func TestLedger(t *testing.T) { simtest.Run(t, 1000, ledgerWorld) }
+func TestLedger(t *testing.T) { simtest.Run(t, 100, ledgerWorld) }

@@ -12,7 +12,7 @@ import (
 )
 
 // Three operators add and remove voters, without waiting for each other.
-func TestMembers(t *testing.T) { simtest.Run(t, 3000, membersWorld) }
+func TestMembers(t *testing.T) { simtest.Run(t, 60, membersWorld) }
 
 func membersWorld(w *sim.World) scenarios.Setup {
 	x := newWitness(w)

@@ -50,12 +50,12 @@ func (g *group) oldReplica(name string, x *witness) *v1.Replica {
 	}}
 }
 
-func TestUpgrade(t *testing.T) {
-	simtest.Run(t, 300, func(w *sim.World) scenarios.Setup {
-		setup := upgradeWorld(w)
-		setup.Without = []string{"rollback"}
-		return setup
-	})
+func TestUpgrade(t *testing.T) { simtest.Run(t, 50, worldWithoutRollback) }
+
+func worldWithoutRollback(w *sim.World) scenarios.Setup {
+	setup := upgradeWorld(w)
+	setup.Without = []string{"rollback"}
+	return setup
 }
 
 // The first release can't read what the second one has written to its disk.

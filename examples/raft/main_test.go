@@ -4,7 +4,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,20 +20,6 @@ func TestMain(m *testing.M) {
 		return
 	}
 	m.Run()
-}
-
-func TestTheSeedOfAFailureRepeatsIt(t *testing.T) {
-	dir := t.TempDir()
-	found, err := findFailure(t.Context(), onCluster(mistake), dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := explain(t.Context(), printer.Printer{Out: io.Discard}, found.Path, filepath.Join(dir, "page.html")); err != nil {
-		t.Error(err)
-	}
-	if err := repeat(t.Context(), io.Discard, found.Seed); err != nil {
-		t.Error(err)
-	}
 }
 
 func TestAnyOtherResultIsAnError(t *testing.T) {

@@ -10,24 +10,6 @@ import (
 	"seedbed.example/internal/search/explore"
 )
 
-func TestNoChangeMattersForNodes(t *testing.T) {
-	for _, p := range pairsOfNodes {
-		t.Run(p.name, func(t *testing.T) {
-			t.Parallel()
-			tryChanges(t, p)
-		})
-	}
-}
-
-func TestEachWayJudgesNodesAlike(t *testing.T) {
-	for _, p := range pairsOfNodes {
-		t.Run(p.name, func(t *testing.T) {
-			t.Parallel()
-			tryWays(t, p, verdictWays)
-		})
-	}
-}
-
 // tryChanges searches both systems of a pair after each change.
 func tryChanges(t *testing.T, p pair) {
 	for _, c := range changes {

@@ -1,3 +1,5 @@
+//go:build long || slow
+
 // Package shelltest gives values of the shell to a world that uses them everywhere, and searches all that the ways to run it
 // print and write. The test starts its own binary for that.
 package shelltest

@@ -1,3 +1,7 @@
+//go:build long || slow
+
+// This file imports sim, which go test must compile a second time for it. That takes seconds.
+
 package watch_test
 
 import (

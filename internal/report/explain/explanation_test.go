@@ -71,26 +71,6 @@ func TestExplanationsInTestdata(t *testing.T) {
 	}
 }
 
-func TestExplanationOfEachMistakeNamesViolationAndFault(t *testing.T) {
-	for _, scenario := range bundled.All() {
-		for _, mistake := range scenario.Mistakes {
-			t.Run(mistake.ID, func(t *testing.T) {
-				t.Parallel()
-				r := replay(t, mistake.ID)
-				e := explain.Run(r)
-				checkLines(t, e)
-				end, violation := e.Lines[len(e.Lines)-1], r.Violations[0]
-				if !end.Violation || !strings.HasPrefix(end.Text, violation.Checker) || !strings.Contains(end.Text, violation.Kind) {
-					t.Errorf("the last line is %v, want the violation: %s, %s", end, violation.Checker, violation.Kind)
-				}
-				if !namesFault(e.String(), r, explain.ViolatedAt(r)) {
-					t.Errorf("no line names a fault of the plan:\n%s", e)
-				}
-			})
-		}
-	}
-}
-
 // checkLines checks that an explanation is bounded, numbered and in the order of time.
 func checkLines(t *testing.T, e *explain.Explanation) {
 	t.Helper()

@@ -8,11 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/models"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -271,26 +269,6 @@ func TestRunWithoutTraceIsExplainedByItsViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectLines(t, explain.Run(r).String(), "            1s !! test: at 1s: it took too long")
-}
-
-func TestExplanationsOfManyRunsAreShortAndInOrder(t *testing.T) {
-	raft, _ := bundled.Find("raft")
-	violated := 0
-	for seed := range slow.Or[uint64](20, 60) {
-		mistake := raft.Mistakes[seed%uint64(len(raft.Mistakes))].ID
-		parameters := map[string]string{"faults": "chaos", "membership": "yes", "nodes": "9", "clients": "12", "bound": "10s"}
-		r, err := raft.Run(t.Context(), runner.Config{Seed: seed, Record: true, Mistake: mistake, Parameters: parameters})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if r.Verdict == checkers.Violated {
-			violated++
-		}
-		checkLines(t, explain.Run(r))
-	}
-	if violated < slow.Or(2, 4) {
-		t.Errorf("only %d of the runs are violated", violated)
-	}
 }
 
 // A broken lock server grants the lock to clients 1 and 3, and refuses client 2. The

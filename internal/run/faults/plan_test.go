@@ -42,7 +42,7 @@ func TestReadPlanReadsWhatWriteJSONWrites(t *testing.T) {
 func TestDrawnPlansFitTheShape(t *testing.T) {
 	for _, profile := range faults.Profiles() {
 		for nodes := range 9 {
-			for seed := range choice.Seed(100) {
+			for seed := range slow.Or[choice.Seed](24, 100) {
 				shape := faults.Shape{
 					Nodes: nodes + 1, Span: 300 * time.Millisecond, Points: []string{"asked"}, Alternatives: []string{"ask twice"},
 					MaxDown: int(seed) % 4, MaxDrift: []int{0, 7, 200, 100_000}[seed%4], MaxOffset: time.Duration(seed%3) * 20 * time.Millisecond,

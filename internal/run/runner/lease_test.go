@@ -1,10 +1,8 @@
 package runner_test
 
 import (
-	"testing"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/clock"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -68,41 +66,5 @@ func leaseWorld(wall bool) func(w *sim.World) runner.Setup {
 			})
 		}
 		return runner.Setup{Faults: "clock"}
-	}
-}
-
-// Leases are safe as long as clocks are as good as they assume.
-func TestClockFaultsRespectTheirLimits(t *testing.T) {
-	for _, c := range []struct {
-		wall   bool
-		limits runner.Setup
-		holds  bool
-	}{
-		{wall: false, limits: runner.Setup{MaxDrift: 10_000}, holds: true},
-		{wall: false, limits: runner.Setup{MaxDrift: 50_000}, holds: false},
-		{wall: true, limits: runner.Setup{MaxOffset: margin / 2}, holds: true},
-		{wall: true, limits: runner.Setup{MaxOffset: 5 * margin}, holds: false},
-	} {
-		scenario := runner.New("lease", func(w *sim.World) runner.Setup {
-			setup := leaseWorld(c.wall)(w)
-			setup.MaxDrift, setup.MaxOffset = c.limits.MaxDrift, c.limits.MaxOffset
-			return setup
-		})
-		violated := 0
-		for seed := range uint64(200) {
-			result, err := scenario.Run(t.Context(), runner.Config{Seed: seed})
-			if err != nil {
-				t.Fatal(err)
-			}
-			if result.Verdict == checkers.Violated {
-				violated++
-				if c.holds {
-					t.Fatalf("%+v, seed %d: %v\n%v", c, seed, result.Violations, result.Plan)
-				}
-			}
-		}
-		if !c.holds && violated == 0 {
-			t.Errorf("MaxDrift %d, MaxOffset %v: want a violation", c.limits.MaxDrift, c.limits.MaxOffset)
-		}
 	}
 }

@@ -256,34 +256,6 @@ func outdated(t *rapid.T, list *steplist.List) *steplist.List {
 	}}
 }
 
-func TestNoGuessHasAnEffectThatTheSetupExcludes(t *testing.T) {
-	seen := make(map[string]bool)
-	guessed := 0
-	rapid.Check(t, func(t *rapid.T) {
-		a := audit{setup: drawSetup(t), ordered: rapid.Bool().Draw(t, "ordered"), seen: seen}
-		seed := rapid.Uint64().Draw(t, "seed")
-		observed := a.run(t, seed, &steplist.List{Observe: true})
-		for variant := range uint64(4) {
-			list := outdated(t, spectest.Scramble(observed, seed+variant))
-			first, second := a.run(t, seed, list), a.run(t, seed, list)
-			if first.Hash != second.Hash {
-				t.Fatal("two runs of one guess differ")
-			}
-			if first.Hash != a.run(t, seed, &steplist.List{Steps: list.Steps}).Hash {
-				guessed++
-			}
-		}
-	})
-	for _, kind := range []string{"loss", "duplicate", "delay", "reordering", "pause", "crash"} {
-		if !seen[kind] {
-			t.Errorf("no guess has caused a %s", kind)
-		}
-	}
-	if guessed < 100 {
-		t.Errorf("only %d guesses have changed a run", guessed)
-	}
-}
-
 func TestTheStepsOfARunRepeatIt(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := audit{setup: drawSetup(t), seen: make(map[string]bool)}

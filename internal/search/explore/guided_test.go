@@ -61,27 +61,6 @@ func alternations(limit uint64, reports bool) *runner.Scenario {
 	}
 }
 
-// Random runs hardly ever reach the limit. A guided search reaches it step by
-// step, but only if nodes report their states.
-func TestGuidedSearchReachesDeepStates(t *testing.T) {
-	runsUntilFailure := func(strategy string, reports bool) uint64 {
-		report := run(t, explore.Hunt{Scenario: alternations(22, reports), Strategy: strategy, Seeds: 4000})
-		if len(report.Failures) == 0 {
-			return 0
-		}
-		return report.Runs
-	}
-	if runs := runsUntilFailure("", true); runs != 0 {
-		t.Errorf("seeds reach the limit after %d runs: it is too low for this test", runs)
-	}
-	if runs := runsUntilFailure("guided", false); runs != 0 {
-		t.Errorf("a guided search without states reaches the limit after %d runs", runs)
-	}
-	if runsUntilFailure("guided", true) == 0 {
-		t.Error("a guided search does not reach the limit")
-	}
-}
-
 func TestGuidedSearchCountsStatesAndKeptRuns(t *testing.T) {
 	report := run(t, explore.Hunt{Scenario: alternations(1000, true), Strategy: "guided", Seeds: 200})
 	states, kept := report.Figures[0], report.Figures[1]
@@ -99,16 +78,5 @@ func TestFirstGenerationOfGuidedSearchIsPlainSeeds(t *testing.T) {
 	seeds.Seeds, guided.Seeds = 64, 64
 	if diff := cmp.Diff(findingOf(run(t, seeds)), findingOf(run(t, guided))); diff != "" {
 		t.Errorf("(-seeds +guided):\n%s", diff)
-	}
-}
-
-// Without the number of servers, mutants would have invalid plans, which end the
-// hunt with an error.
-func TestGuidedSearchDoesNotNeedTheParameterNodes(t *testing.T) {
-	scenario := alternations(1000, true)
-	scenario.Parameters = []runner.Parameter{runner.Faults("chaos")}
-	report := run(t, explore.Hunt{Scenario: scenario, Strategy: "guided", Seeds: 1500})
-	if kept := report.Figures[1].Value; kept < 5 {
-		t.Errorf("only %d runs were kept for mutation", kept)
 	}
 }

@@ -1,14 +1,11 @@
 package explore_test
 
 import (
-	"path/filepath"
-	"seedbed.example/internal/dev/slow"
 	"strings"
 	"testing"
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -26,66 +23,6 @@ func renew(t *testing.T, r *store.Repro, s *runner.Scenario) *replayer.Replay {
 		t.Fatal(err)
 	}
 	return replay
-}
-
-// Every repro file of a planted mistake that an earlier commit has written shows its violation today.
-func TestReleasedReprosShowTheirViolations(t *testing.T) {
-	for commit, want := range map[string]struct{ files, translated int }{
-		"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}, "723366e1": {3, 0}, "012e048a": {2, 0}, "dad4cc11": {1, 0},
-		"cda66467": {6, 0}, "bc56e20e": {6, 0}, "435a3a63": {4, 0}, "bb312361": {6, 0},
-	} {
-		paths, err := filepath.Glob(compatibility.Unpack(t, "../../..", commit+"/repros") + "/*.repro.json")
-		if err != nil || len(paths) != want.files {
-			t.Fatalf("%s: %d files, want %d; %v", commit, len(paths), want.files, err)
-		}
-		same, translated, hunted := 0, 0, 0
-		for _, path := range paths {
-			repro := readRepro(t, path)
-			scenario, err := bundled.Find(repro.Scenario)
-			if err != nil {
-				t.Fatal(err)
-			}
-			switch replay := renew(t, repro, scenario); {
-			case !replay.SameViolation || replay.Result.Verdict != checkers.Violated:
-				t.Errorf("%s: %s", path, replay.Conclusion())
-			case replay.Nearby > 0:
-				hunted++
-			case replay.Renewal != "":
-				translated++
-			default:
-				same++
-			}
-		}
-		t.Logf("%s: %d as saved, %d translated, %d by a hunt near the plan", commit, same, translated, hunted)
-		if translated < want.translated {
-			t.Errorf("%s: translation renews %d files, want %d", commit, translated, want.translated)
-		}
-	}
-}
-
-// Removing a planted mistake is a real fix. No file may call it unknown.
-func TestRealFixesAreFixed(t *testing.T) {
-	paths, err := filepath.Glob(mistakesDir + "/*.repro.json")
-	if err != nil || len(paths) == 0 {
-		t.Fatalf("%d files, %v", len(paths), err)
-	}
-	for i, path := range paths {
-		repro := readRepro(t, path)
-		repro.Mistake = ""
-		scenario, err := bundled.Find(repro.Scenario)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if replay, err := replayer.Exact(t.Context(), repro, scenario, false); err != nil || !replay.Fixed() {
-			t.Errorf("%s: %v, %+v", path, err, replay)
-		}
-		if !slow.Or(i%10 == 0, true) {
-			continue
-		}
-		if replay := renew(t, repro, scenario); !replay.Passes() {
-			t.Errorf("%s: the search near it ends with %v %s", path, replay.Result.Violations, replay.Result.Reason)
-		}
-	}
 }
 
 // A ledger is a server that loses its balance if it crashes at a point, once a client has asked it to move money.

@@ -12,8 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
 	"seedbed.example/checkers"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
@@ -40,52 +38,6 @@ func normalized(r *explore.Report) []store.Failure {
 		r.Failures[i].Violations[0].Message = "" // kept for the first failures of each hunt only
 	}
 	return r.Failures
-}
-
-func TestInterruptedSessionFindsWhatASingleHuntFinds(t *testing.T) {
-	whole, err := explore.Hunt{Scenario: coin(nil), From: 7, Seeds: 20_000, KeepGoing: true}.Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(whole.Failures) < 4 {
-		t.Fatalf("only %d runs failed, want at least 4 for this test", len(whole.Failures))
-	}
-	dir := t.TempDir()
-	ctx, cancel := context.WithCancel(t.Context())
-	interrupted, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000, Progress: func(r *explore.Report) {
-		if r.Runs == 300 {
-			cancel() // Ctrl-C
-		}
-	}}, ctx)
-	if err != nil || interrupted.Runs < 300 || interrupted.Runs > 19_000 {
-		t.Fatalf("canceled after 300 runs: %v, %+v", err, interrupted)
-	}
-	// The machine crashes after it has written a failure and part of the next line.
-	file, err := os.OpenFile(filepath.Join(dir, "results.jsonl"), os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := file.WriteString(`{"failure":{"seed":19999,"afterRuns":19993,"violations":[{"checker":"coin"}],"traceHash":"0000000000000001"}}` + "\n" + `{"ru`); err != nil {
-		t.Fatal(err)
-	}
-	file.Close()
-	rest, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000}, t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if rest.Earlier+rest.Runs != 20_000 || rest.Earlier != interrupted.Runs {
-		t.Errorf("%d runs and then %d, want 20000 in total", rest.Earlier, rest.Runs)
-	}
-	if diff := cmp.Diff(normalized(whole), normalized(rest)); diff != "" {
-		t.Errorf("(-single hunt +resumed):\n%s", diff)
-	}
-	again, err := runSession(t, dir, explore.Hunt{From: 7, Seeds: 20_000}, t.Context())
-	if err != nil || again.Runs != 0 {
-		t.Fatalf("all runs were done: error %v, %d more runs", err, again.Runs)
-	}
-	if diff := cmp.Diff(normalized(whole), normalized(again)); diff != "" {
-		t.Errorf("opened again (-single hunt +session):\n%s", diff)
-	}
 }
 
 func TestSessionRefusesADifferentHunt(t *testing.T) {

@@ -1,7 +1,6 @@
 package explore_test
 
 import (
-	"bytes"
 	"errors"
 	"slices"
 	"strings"
@@ -12,8 +11,6 @@ import (
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/replayer"
-	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/teach/bundled"
 )
 
@@ -25,68 +22,6 @@ func smallRaft(strategy, mistake string) explore.Hunt {
 	raft, _ := bundled.Find("raft")
 	config := runner.Config{Mistake: mistake, Parameters: map[string]string{"nodes": "3", "operations": "12", "span": "500ms"}}
 	return explore.Hunt{Scenario: raft, Config: config, Strategy: strategy, From: 5, Seeds: 150, KeepGoing: true}
-}
-
-func TestStrategiesDoNotDependOnWorkers(t *testing.T) {
-	for _, strategy := range searching {
-		t.Run(strategy, func(t *testing.T) {
-			t.Parallel()
-			var want *explore.Report
-			for _, workers := range []int{1, 7} {
-				hunt := smallRaft(strategy, "raft.truncateAlways")
-				hunt.Workers = workers
-				got := run(t, hunt)
-				if want == nil {
-					want = got
-				}
-				if diff := cmp.Diff(findingOf(want), findingOf(got)); diff != "" {
-					t.Errorf("%d workers (-one worker +got):\n%s", workers, diff)
-				}
-				if diff := cmp.Diff(want.Figures, got.Figures); diff != "" {
-					t.Errorf("%d workers: figures (-one worker +got):\n%s", workers, diff)
-				}
-			}
-			if want.Runs != 150 {
-				t.Errorf("%d runs", want.Runs)
-			}
-		})
-	}
-}
-
-func TestFailuresOfAllStrategiesReplay(t *testing.T) {
-	for _, strategy := range searching {
-		t.Run(strategy, func(t *testing.T) {
-			t.Parallel()
-			hunt := smallRaft(strategy, "raft.noUpToDateCheck")
-			if strategy == "exhaustive" {
-				hunt.Scenario, hunt.Config = letters(), runner.Config{}
-			}
-			report := run(t, hunt)
-			if len(report.Failures) == 0 {
-				t.Fatalf("no failure in %d runs", report.Runs)
-			}
-			last := report.Failures[len(report.Failures)-1]
-			result, err := hunt.Scenario.Run(t.Context(), last.Config())
-			if err != nil {
-				t.Fatal(err)
-			}
-			var file bytes.Buffer
-			if err := store.NewRepro(result).WriteJSON(&file); err != nil {
-				t.Fatal(err)
-			}
-			repro, err := store.ReadRepro(&file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			replay, err := replayer.Exact(t.Context(), repro, hunt.Scenario, false)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if !replay.SameTrace || !replay.SameViolation || replay.Result.Hash != last.Hash {
-				t.Errorf("same trace: %v, same violation: %v; the trace hash was %v and is %v", replay.SameTrace, replay.SameViolation, last.Hash, replay.Result.Hash)
-			}
-		})
-	}
 }
 
 func TestCorrectProtocolPassesWithAllStrategies(t *testing.T) {

@@ -1,12 +1,14 @@
-package judge
+package judge_test
 
 import (
 	"fmt"
 	"testing"
+
+	"seedbed.example/internal/search/judge"
 )
 
 func TestOnlyRunsFarBeyondTheAverageAreOutliers(t *testing.T) {
-	var costs Costs
+	var costs judge.Costs
 	for seed := range uint64(1000) {
 		costs.Add(seed, 100+seed%100)
 	}

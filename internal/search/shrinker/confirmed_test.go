@@ -1,3 +1,7 @@
+//go:build long || slow
+
+// A test inside the package makes go test compile the package a second time, which takes seconds.
+
 package shrinker
 
 import (

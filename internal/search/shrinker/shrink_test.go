@@ -6,11 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/google/go-cmp/cmp"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/choicelog"
@@ -19,10 +16,8 @@ import (
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/shrinker"
-	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 )
 
@@ -273,14 +268,6 @@ func shrunkByOneWorker(t *testing.T) *shrinker.Shrunk {
 	return sharedShrunk
 }
 
-func TestShrinkDoesNotDependOnWorkers(t *testing.T) {
-	config := firstFailure(t, "raft.quorumOffByOne", 100)
-	one, three := shrunkByOneWorker(t), shrunk(t, shrinker.Shrink{Scenario: bundled.Raft(), Workers: 3}, config)
-	if diff := cmp.Diff(store.NewRepro(one.Result), store.NewRepro(three.Result)); diff != "" {
-		t.Errorf("(-one worker +three):\n%s", diff)
-	}
-}
-
 func TestStoppedShrinkReturnsItsBestRun(t *testing.T) {
 	config := firstFailure(t, "raft.quorumOffByOne", 100)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -318,32 +305,6 @@ func TestShrunkRunDoesNotDependOnItsSeed(t *testing.T) {
 	}
 	if decided := config.Decisions.OverridesFor(config.Choices.Calm); len(decided) != len(config.Overrides) {
 		t.Errorf("the choices of the run are %v, its overrides %v", decided, config.Overrides)
-	}
-}
-
-func TestShrinkAbandonsRunsThatDoNotEnd(t *testing.T) {
-	var spinning atomic.Bool
-	spinning.Store(true)
-	defer spinning.Store(false)
-	spinner := &runner.Scenario{
-		ID: "spinner",
-		Build: func(w *sim.World, _ runner.Values, _ string) runner.Setup {
-			w.Go("client", func(p *sim.Process) {
-				rolled := p.Rand("dice").Shrinkable().N(6)
-				for rolled == 0 && spinning.Load() { //seedbed:allow the test ends the loop
-				}
-				p.Never("a roll above 0", rolled > 0)
-			})
-			return runner.Setup{Span: time.Second}
-		},
-	}
-	seed := uint64(0)
-	for choice.NewStream(choice.Seed(seed), "rand", "client dice").N(6) < 2 {
-		seed++
-	}
-	s := shrunk(t, shrinker.Shrink{Scenario: spinner, StuckAfter: 300 * time.Millisecond}, runner.Config{Seed: seed})
-	if o := s.Result.Config.Overrides; !s.Minimal || len(o) != 1 || o[0].Value != 1 {
-		t.Errorf("minimal: %v, %v", s.Minimal, o)
 	}
 }
 

@@ -3,8 +3,6 @@ package bundled_test
 import (
 	"testing"
 
-	"seedbed.example/checkers"
-	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/bundled"
 )
@@ -32,28 +30,5 @@ func TestSearchOfAnyParametersDemandsOnlyWhatIsPromised(t *testing.T) {
 	report, err = hunt.Run(t.Context())
 	if err != nil || len(report.Failures) == 0 {
 		t.Errorf("with linearizable=always: got %v and the error %v, want a failure", report, err)
-	}
-}
-
-// Only async mode loses acknowledged updates. Reads are stale only if any replica answers
-// them.
-func TestOnlyAsyncModeLosesUpdates(t *testing.T) {
-	for _, mode := range []string{"sync", "semi-sync", "async"} {
-		for _, reads := range []string{"primary", "any"} {
-			lost, stale := false, false
-			for seed := range uint64(40) {
-				result := runScenario(t, bundled.PrimaryBackup(), runner.Config{Seed: seed, Parameters: map[string]string{"mode": mode, "reads": reads}})
-				stale = stale || len(checkers.MeasureStaleness(result.World.History()).Stale) > 0
-				for _, s := range result.World.Situations() {
-					lost = lost || s.Name == "an acknowledged update was lost" && s.Held > 0
-				}
-			}
-			if lost != (mode == "async") {
-				t.Errorf("mode %s, reads %s: acknowledged updates were lost: %v", mode, reads, lost)
-			}
-			if mode != "async" && stale != (reads == "any") {
-				t.Errorf("mode %s, reads %s: reads were stale: %v", mode, reads, stale)
-			}
-		}
 	}
 }

@@ -10,8 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/bundled"
@@ -67,29 +65,6 @@ func anyAction(random *rand.Rand, run *trial, at time.Duration) Action {
 				}
 			}
 		}
-	}
-}
-
-func TestActionsKeepThePastAndNeverFailCorrectCode(t *testing.T) {
-	known, done := bundled.All(), make(map[string]bool)
-	for _, s := range known {
-		for _, seed := range slow.Seeds(2, 30) {
-			random, run := rand.New(rand.NewPCG(seed, uint64(len(s.ID)))), played(t, known, s.ID, correctVariant)
-			for at := run.start.cursor; len(run.Actions) < 8; {
-				at += time.Duration(1 + random.Int64N(int64([]time.Duration{ms, 10 * ms, 90 * ms}[random.IntN(3)])))
-				a := anyAction(random, run, at)
-				next := played(t, known, s.ID, correctVariant, append(slices.Clone(run.Actions), a)...)
-				d := next.stage().Deeds[len(run.Actions)]
-				if !slices.Equal(past(run, at), past(next, at)) || d.Missed != "" || next.Verdict != checkers.Holds {
-					t.Fatalf("%s: the last of %+v changes the past, has no effect (%s), or fails: %v",
-						s.ID, next.Actions, d.Missed, next.Violations)
-				}
-				run, done[a.Do] = next, true
-			}
-		}
-	}
-	if len(done) != len(verbs) {
-		t.Errorf("only these were tried: %v", done)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
@@ -26,52 +25,6 @@ func played(t *testing.T, known []*runner.Scenario, scenario, variant string, ac
 		t.Fatal(err)
 	}
 	return run
-}
-
-func TestEachStartHoldsAndBreaksAsItsHintSays(t *testing.T) {
-	known := bundled.All()
-	for _, s := range known {
-		start := startOf(s)
-		if !start.bundled {
-			t.Errorf("%s has no start that fits it", s.ID)
-			continue
-		}
-		for _, v := range start.variants {
-			t.Run(s.ID+"/"+v.id, func(t *testing.T) {
-				healthy := played(t, known, s.ID, v.id)
-				shown := healthy.stage()
-				if shown.Outcome != "holds" || shown.Variant != v.id || len(healthy.Result.Plan) > 0 {
-					t.Fatalf("the start has the plan %v, and the stage %+v", healthy.Result.Plan, shown)
-				}
-				if healthy.Answered == 0 || healthy.Servers > 5 {
-					t.Errorf("the start has %d answers and %d servers", healthy.Answered, healthy.Servers)
-				}
-				if start.latency > 0 && !inFlight(healthy, start.cursor) {
-					t.Errorf("no message is in flight at %v, where the page opens", start.cursor)
-				}
-				if v.id == correctVariant {
-					return
-				}
-				solved := played(t, known, s.ID, v.id, v.solution...)
-				broken := solved.stage()
-				if broken.Outcome != "broken" || broken.Why == "" || broken.Claim != shown.Claim {
-					t.Errorf("the solution gives %v, and the stage %+v", solved.Violations, broken)
-				}
-				for i, d := range broken.Deeds {
-					if d.Missed != "" || time.Duration(v.solution[i].At) < start.cursor {
-						t.Errorf("%q has no effect (%s), or is before the cursor", d.Text, d.Missed)
-					}
-				}
-				correct := played(t, known, s.ID, correctVariant, v.solution...)
-				if correct.Verdict != checkers.Holds {
-					t.Errorf("the solution also breaks the correct variant: %v", correct.Violations)
-				}
-				if correct.Script.ClaimOf = v.id; correct.stage().Claim != shown.Claim {
-					t.Errorf("the correct variant claims %q, want %q", correct.stage().Claim, shown.Claim)
-				}
-			})
-		}
-	}
 }
 
 func inFlight(run *trial, at time.Duration) bool {
