@@ -76,8 +76,8 @@ func TestPlanKeepsTheOtherLimitsOfItsShape(t *testing.T) {
 	for _, shape := range []faults.Shape{
 		{MaxDown: 1, MaxDrift: 1000, MaxOffset: 10 * time.Millisecond, MaxDelay: 50 * time.Millisecond},
 		{Reliable: []sim.NodeID{3}, AllNeeded: true, Points: []string{"saved"}, Without: []string{"pause", "loss"}},
-		{Machines: true, Versions: []int{4, 4, 4}},
-		{Machines: true, Versions: []int{4, 4, 4}, Without: []string{"stop", "crash"}, With: []string{"upgrade"}},
+		{Connections: true, SystemCalls: true, Threads: true, Versions: []int{4, 4, 4}},
+		{Connections: true, SystemCalls: true, Threads: true, Versions: []int{4, 4, 4}, Without: []string{"stop", "crash"}, With: []string{"upgrade"}},
 	} {
 		shape.Nodes, shape.Span = 3, 5*time.Second
 		checked := shape

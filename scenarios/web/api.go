@@ -120,7 +120,7 @@ type failure struct {
 	hit     func()
 }
 
-// Fail implements [host.API].
+// Fail implements [ability.API].
 func (a *api) Fail(how string, handled bool, times int, delay time.Duration, hit func()) (end func()) {
 	f := &failure{how, handled, times, delay, hit}
 	a.failures = append(a.failures, f)

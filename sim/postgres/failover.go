@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/internal/realcode/pgwire"
 	"seedbed.example/internal/realcode/tcp"
@@ -18,7 +18,7 @@ type failover struct {
 	silent bool // the old primary's machine is lost; otherwise it comes back as a standby
 }
 
-// FailOver implements [host.Database].
+// FailOver implements [ability.Database].
 func (d hosted) FailOver(silent bool, hit func()) (end func()) {
 	if d.faults.failover != nil { // there is no primary that could fail
 		return func() {}
@@ -48,9 +48,9 @@ func (d *Database) noteFailover(text string) {
 
 // moveName lets new connections reach the new primary.
 func (d *Database) moveName(f *failover) {
-	former, fate := host.Reachable, "stay on the old primary, which is read-only"
+	former, fate := ability.Reachable, "stay on the old primary, which is read-only"
 	if f.silent {
-		former, fate = host.Silent, "get no answer, for good"
+		former, fate = ability.Silent, "get no answer, for good"
 	}
 	ip, moved := d.world.MoveName(int(d.id), former)
 	if moved {

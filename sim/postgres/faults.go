@@ -42,17 +42,17 @@ func enlist[T any](list *[]*T, fault *T) (end func()) {
 	return func() { *list = slices.DeleteFunc(*list, func(other *T) bool { return other == fault }) }
 }
 
-// LoseCommit implements [host.Database].
+// LoseCommit implements [ability.Database].
 func (d hosted) LoseCommit(after bool, times int, hit func()) (end func()) {
 	return enlist(&d.faults.losses, &commitLoss{after, times, hit})
 }
 
-// LimitSessions implements [host.Database].
+// LimitSessions implements [ability.Database].
 func (d hosted) LimitSessions(most int, hit func()) (end func()) {
 	return enlist(&d.faults.limits, &limit{most, hit})
 }
 
-// Slow implements [host.Database].
+// Slow implements [ability.Database].
 func (d hosted) Slow(rate uint32, longest time.Duration, hit func()) (end func()) {
 	remove := enlist(&d.faults.delays, &delay{choice.Rate(rate), longest, hit})
 	return func() {
@@ -66,7 +66,7 @@ func (d hosted) Slow(rate uint32, longest time.Duration, hit func()) (end func()
 	}
 }
 
-// ShutDown implements [host.Database].
+// ShutDown implements [ability.Database].
 func (d hosted) ShutDown() (end func()) {
 	change := func(by int) {
 		if d.faults.shutDowns += by; d.node != nil {

@@ -94,7 +94,7 @@ var (
 var simulation = []string{
 	enginePrefix, facePrefix, module.Path + "/internal/core/callstack.", module.Path + "/internal/plugin/conduct.",
 	module.Path + "/internal/realcode/host.", module.Path + "/internal/plugin/record.", module.Path + "/internal/plugin/watch.",
-	module.Path + "/internal/plugin/life.", module.Path + "/internal/plugin/versions.",
+	module.Path + "/internal/plugin/life.", module.Path + "/internal/plugin/versions.", module.Path + "/internal/plugin/connections.",
 }
 
 // inSimulation reports whether a frame belongs to one of those packages, or to the runtime of machines.

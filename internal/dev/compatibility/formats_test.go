@@ -72,7 +72,7 @@ func openPlan(t *testing.T, file string) faults.Plan {
 func openPlanOfEveryKind(t *testing.T, file string) {
 	shape := faults.Shape{Nodes: 5, Span: 5 * time.Second}
 	if !strings.Contains(file, "bfadf2d") && !strings.Contains(file, "ebdbc4f") { // which have no programs or databases
-		shape.Machines = true
+		shape.Connections, shape.SystemCalls, shape.Threads = true, true, true
 		shape.Versions = []int{2, 2, 2, 2, 0}
 		shape.Databases = []sim.NodeID{5}
 		shape.Actions = []string{"backup"}

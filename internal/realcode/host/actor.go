@@ -18,7 +18,7 @@ type actor struct {
 	pipe     *pipe           // nil unless it is a server of [Host.AddPiped]
 	executor *engine.Process // its process, if that has called Exec
 	database Database        // nil unless it is one
-	api      API             // nil unless it stands in for an outside API
+	api      ability.API     // nil unless it stands in for an outside API
 
 	commands []Command // the versions of its program, if it has any
 	tool     *tool     // runs in place of them, if it is not nil
@@ -30,7 +30,7 @@ type actor struct {
 	lookups     lookups // of its name
 	addressing  addressing
 	preemptions preemptions // of its goroutines
-	slowStarts  []*slowStart
+	slowStarts  slowStarts
 }
 
 // actors returns all, in the order of their IDs.

@@ -8,24 +8,17 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/realcode/subnet"
 	"seedbed.example/internal/realcode/tcp"
 )
 
-// A FormerAddress says what becomes of an address when its server gets another.
-type FormerAddress uint8
-
-const (
-	Reachable   FormerAddress = iota // its packets still reach the server
-	Silent                           // they are lost
-	Unreachable                      // they are lost, and attempts to connect fail with EHOSTUNREACH
-)
-
 // addresses are the changes of address in a world. No address is given out twice.
 type addresses struct {
 	owners []engine.NodeID // of the spare addresses that were given out, in their order
-	former map[subnet.Address]FormerAddress
+	former map[subnet.Address]ability.FormerAddress
 }
 
 // addressing is what a world knows of the address of one actor.
@@ -43,7 +36,7 @@ type addressing struct {
 }
 
 type addressFault struct {
-	former FormerAddress
+	former ability.FormerAddress
 	hit    func()
 }
 
@@ -67,8 +60,8 @@ func (w *Host) ownerOf(address subnet.Address) engine.NodeID {
 }
 
 // MoveName gives a server a new address now, and returns it. It reports false and does nothing if the address is static.
-// [Host.UseNameServer] must have been called before the machines booted.
-func (w *Host) MoveName(node int, former FormerAddress) (ip netip.Addr, moved bool) {
+// [ability.Name.UseNameServer] must have been called before the machines booted.
+func (w *Host) MoveName(node int, former ability.FormerAddress) (ip netip.Addr, moved bool) {
 	a, all := w.actor(engine.NodeID(node)), &w.addresses
 	if a.addressing.static || w.commandsHave(subnet.Address(node)) {
 		a.addressing.static, a.addressing.kept = true, true
@@ -78,9 +71,9 @@ func (w *Host) MoveName(node int, former FormerAddress) (ip netip.Addr, moved bo
 		return ip, false
 	}
 	if all.former == nil {
-		all.former = make(map[subnet.Address]FormerAddress)
+		all.former = make(map[subnet.Address]ability.FormerAddress)
 	}
-	w.subscribe(engine.Arriving)
+	connections.DropFirst(w.World, w.dropsAtFormerAddress)
 	all.former[a.address()] = former
 	a.addressing.spare = subnet.FirstSpare + subnet.Address(len(all.owners))
 	all.owners = append(all.owners, a.ID())
@@ -112,10 +105,8 @@ func (w *Host) IsFormerAddress(ip netip.Addr) bool {
 	return former
 }
 
-// RenewAddress lets a server come back with a new address whenever it goes down. An outside API is never down, and gets
-// one now.
-func (w *Host) RenewAddress(node int, former FormerAddress, hit func()) (end func()) {
-	a, fault := w.actor(engine.NodeID(node)), &addressFault{former, hit}
+func (n hostName) RenewAddress(former ability.FormerAddress, hit func()) (end func()) {
+	a, fault := n.actor, &addressFault{former, hit}
 	if a.api != nil {
 		a.move(fault)
 	}
@@ -181,7 +172,7 @@ func (a *actor) reach(ip netip.Addr) netip.Addr {
 
 // vacant reports whether nothing answers at a former address.
 func (w *Host) vacant(at netip.AddrPort) bool {
-	return w.addresses.former[subnet.Of(at.Addr())] != Reachable
+	return w.addresses.former[subnet.Of(at.Addr())] != ability.Reachable
 }
 
 // dropsAtFormerAddress drops a packet that is due, if one of its addresses is vacant, and reports whether it has.

@@ -2,7 +2,6 @@ package host
 
 import (
 	"strings"
-	"time"
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
@@ -13,17 +12,7 @@ import (
 
 // A Database is a server of a world that package postgres has added.
 type Database interface {
-	// LoseCommit resets the connection of a transaction that has written, just before or just after its commit. Times
-	// counts such transactions from 1.
-	LoseCommit(after bool, times int, hit func()) (end func())
-	// Slow makes statements and commits take up to longest, at a rate in parts per million.
-	Slow(rate uint32, longest time.Duration, hit func()) (end func())
-	// LimitSessions refuses connections while so many sessions are open.
-	LimitSessions(most int, hit func()) (end func())
-	// ShutDown ends all sessions and refuses new ones.
-	ShutDown() (end func())
-	// FailOver ends the primary, which goes silent or comes back as a standby. In the end the name moves to a new one.
-	FailOver(silent bool, hit func()) (end func())
+	ability.Database
 
 	// Reset resets the connection of a segment that the server does not receive.
 	Reset(lost *tcp.Segment)

@@ -1,9 +1,8 @@
 // Package host runs real code in a world: Go functions on machines, programs in child processes, and databases. It is the
-// [engine.Guest] of their actors, the supervisor that stops and starts them, and the interceptor for the faults of their
-// connections and addresses. Package sim documents the methods that users call.
+// [engine.Guest] of their actors and the supervisor that stops and starts them, and it has the [ability.Parts] on which
+// faults act. Package sim documents the methods that users call.
 //
-// Methods that take a node as an int take its number. A fault calls hit whenever it has an effect, and lasts until the
-// function that it has returned is called.
+// Methods that take a node as an int take its number.
 package host
 
 import (
@@ -11,6 +10,7 @@ import (
 
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -45,7 +45,6 @@ type Host struct {
 	commands        []Command // of servers, clients and calls of Exec
 
 	certificates []fs.FS // of outside APIs, for the disk of each machine
-	connections  connections
 	addresses    addresses
 	starts       starts
 	fullGrace    bool // see [Host.KeepGracePeriods]
@@ -66,6 +65,7 @@ func Start(w *engine.World) *Host {
 	h := &Host{World: w, Examined: watch.Examined(w), surroundings: surroundings.Of(w)}
 	w.Attach(h)
 	guests.Attach(w, guests.Host{Supervisor: h, Witness: h, Shortcuts: h})
+	ability.Provide(w, h.partsOf)
 	h.subscribe(engine.Booting | engine.Booted | engine.Died | engine.Faulted | engine.Violating | engine.Finishing | engine.Closed)
 	if assertion.Active() {
 		h.listenToSDK()
@@ -98,10 +98,6 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 		}
 	case engine.Switching:
 		w.switchTo(e.Actor)
-	case engine.Sent:
-		w.sent(e.Packet)
-	case engine.Arriving:
-		return w.arrives(e.Packet.Ref)
 	case engine.Booting:
 		return w.actor(e.Actor.ID()).tool.holdsBack()
 	case engine.Booted:

@@ -1,11 +1,5 @@
 package host
 
-import (
-	"slices"
-
-	"seedbed.example/internal/core/engine"
-)
-
 // lookups say how machines find the address of an actor.
 type lookups struct {
 	byServer bool // and not in /etc/hosts
@@ -18,19 +12,17 @@ type lookupFault struct {
 	hit    func()
 }
 
-// UseNameServer leaves the name of a node out of /etc/hosts of the other machines that boot from now on.
-func (w *Host) UseNameServer(node int) {
-	w.actor(engine.NodeID(node)).lookups.byServer = true
+// A hostName implements [ability.Name].
+type hostName struct{ *actor }
+
+func (n hostName) UseNameServer() { n.lookups.byServer = true }
+
+func (n hostName) FailLookups(silent bool, hit func()) (end func()) {
+	return enlist(&n.lookups.faults, &lookupFault{silent, hit})
 }
 
-// FailLookups makes the name server fail for such a name, with an error or in silence.
-func (w *Host) FailLookups(node int, silent bool, hit func()) (end func()) {
-	return enlist(&w.actor(engine.NodeID(node)).lookups.faults, &lookupFault{silent, hit})
-}
-
-// RemoveNameWhileDown makes the name server answer NXDOMAIN for such a name whenever its server is down.
-func (w *Host) RemoveNameWhileDown(node int, hit func()) (end func()) {
-	return enlist(&w.actor(engine.NodeID(node)).lookups.removals, &lookupFault{hit: hit})
+func (n hostName) RemoveWhileDown(hit func()) (end func()) {
+	return enlist(&n.lookups.removals, &lookupFault{hit: hit})
 }
 
 // missesName reports whether the name of a server, which the actor looks up, does not exist now. The test's own code
@@ -43,10 +35,4 @@ func (a *actor) missesName(server *actor) bool {
 	server.lookups.removals[0].hit()
 	a.NoteEffect("nxdomain", "looks up "+server.Name+", whose name does not exist while it is down (NXDOMAIN)")
 	return true
-}
-
-// enlist adds an element to a list, and returns a function that removes it.
-func enlist[T any](list *[]*T, element *T) (remove func()) {
-	*list = append(*list, element)
-	return func() { *list = slices.DeleteFunc(*list, func(other *T) bool { return other == element }) }
 }

@@ -1,12 +1,9 @@
 package host
 
-import (
-	"time"
+import "time"
 
-	"seedbed.example/internal/core/engine"
-)
-
-// preemptions are the faults that pause goroutines of an actor's programs at rare call sites.
+// preemptions are the faults that pause goroutines of an actor's programs at rare call sites. They implement
+// [ability.Threads].
 type preemptions struct {
 	counted bool // from the start of each life, so that the key of a pause does not depend on when its fault begins
 	faults  []*preemption
@@ -17,13 +14,9 @@ type preemption struct {
 	hit            func()
 }
 
-// CountSites makes the programs of a node count the passes of their call sites from now on.
-func (w *Host) CountSites(node int) {
-	w.actor(engine.NodeID(node)).preemptions.counted = true
-}
+func (p *preemptions) CountSites() { p.counted = true }
 
-// Preempt lets their goroutines pause at the rare ones. No pause ends after the virtual time until.
-func (w *Host) Preempt(node int, longest, until time.Duration, hit func()) (end func()) {
-	w.CountSites(node)
-	return enlist(&w.actor(engine.NodeID(node)).preemptions.faults, &preemption{longest, until, hit})
+func (p *preemptions) Preempt(longest, until time.Duration, hit func()) (end func()) {
+	p.CountSites()
+	return enlist(&p.faults, &preemption{longest, until, hit})
 }

@@ -19,6 +19,8 @@ import (
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/internal/realcode/linux"
 	"seedbed.example/internal/realcode/machine"
 	"seedbed.example/internal/realcode/subnet"
@@ -301,8 +303,8 @@ func (p *linuxProgram) notePause(who, before string) {
 // Send implements [linux.Host].
 func (p *linuxProgram) Send(to int, packet any) {
 	p.host.wakeDormant(engine.NodeID(to))
-	if len(p.host.connections.dead) > 0 {
-		p.host.reopen(p.ID(), engine.NodeID(to), packet)
+	if g, ok := packet.(*tcp.Segment); ok && g.SYN && g.Ack == 0 {
+		connections.Open(p.host.World, p.ID(), engine.NodeID(to), g)
 	}
 	if _, udp := packet.(*linux.Datagram); udp && p.Client != 0 { // no reset could tell the test's own code of a move
 		p.host.actor(engine.NodeID(to)).addressing.static = true
@@ -342,7 +344,7 @@ func (p *linuxProgram) Address(node int) subnet.Address {
 // Owner implements [linux.Host].
 func (p *linuxProgram) Owner(a subnet.Address) (node int, routed bool) {
 	node = int(p.host.ownerOf(a))
-	return node, node != 0 && p.host.addresses.former[a] != Unreachable
+	return node, node != 0 && p.host.addresses.former[a] != ability.Unreachable
 }
 
 // Reach implements [linux.Host].

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"time"
 
-	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim/choice"
 )
 
@@ -19,9 +18,11 @@ type slowStart struct {
 // startDelays is how many of the longest delays a start lasts. Later calls are not delayed.
 const startDelays = 4
 
-// SlowStarts delays some of the calls with which the programs of a node open files and bind sockets while they start.
-func (w *Host) SlowStarts(node int, rate choice.Rate, longest time.Duration, hit func()) (end func()) {
-	return enlist(&w.actor(engine.NodeID(node)).slowStarts, &slowStart{rate, longest, hit})
+// slowStarts are the active faults of one actor. They implement [ability.Startup].
+type slowStarts []*slowStart
+
+func (s *slowStarts) Slow(rate choice.Rate, longest time.Duration, hit func()) (end func()) {
+	return enlist((*[]*slowStart)(s), &slowStart{rate, longest, hit})
 }
 
 // startDelay draws how long a call of the actor's program takes now. What names the call.

@@ -69,3 +69,6 @@ func (g *Segment) PacketEnds() (from, to netip.AddrPort) { return g.From, g.To }
 
 // IsEmptySegment reports whether the segment has no data, so that only the kernel gets to see it.
 func (s *Segment) IsEmptySegment() bool { return len(s.Data) == 0 }
+
+// DataLength returns how many bytes of data the segment has. It tells the faults of connections that a packet is one of TCP.
+func (g *Segment) DataLength() int { return len(g.Data) }

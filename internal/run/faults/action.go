@@ -23,8 +23,6 @@ type operator = func(name string, began func())
 
 var actions = generator{kind: "action", needs: hasActions, make: (*draw).action, series: (*draw).actions}
 
-func hasActions(s Shape) bool { return len(s.Actions) > 0 }
-
 func (d *draw) action() Fault { return Action{d.shape.Actions[d.N(uint64(len(d.shape.Actions)))]} }
 
 // actions draws enough entries for a sequence, such as a backup and then a restore.

@@ -81,16 +81,14 @@ func (a *Allowance) permitsReaction(then string) bool {
 
 // permitsAtPoint reports whether a [Point] may have a value of Then.
 func (a *Allowance) permitsAtPoint(then string) bool {
-	// Points were asked for, and nothing that they could do.
-	onlyPoints := a.byName && !a.shape.Machines && !a.permits("crash") && !a.permits("kill") && !a.permits("pause")
+	// Points were asked for, and nothing that they could do. With system calls there are points that nobody has asked for.
+	onlyPoints := a.byName && !a.shape.SystemCalls && !a.permits("crash") && !a.permits("kill") && !a.permits("pause")
 	return a.permits(then) || onlyPoints && !a.Excludes("point") && then != "kill"
 }
 
 // generates reports whether a generator takes part, whatever the fields of its faults are.
 func (a *Allowance) generates(g *generator) bool {
-	s := &a.shape
-	lacksTargets := g.programs && len(s.having(0)) == 0 || g.machines && !s.Machines ||
-		g.databases && len(s.Databases) == 0 || g.needs != nil && !g.needs(*s)
+	lacksTargets := g.needs != nil && !g.needs(a.shape)
 	if lacksTargets || g.kind == "rollback" && a.excludedBy["upgrade"] != "" { // there would be nothing to roll back
 		return false
 	}

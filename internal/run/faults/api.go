@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
 
@@ -67,11 +67,9 @@ func (f API) check(s Shape) error {
 
 func (f API) inject(in *Injector) func() {
 	hit := in.awaitHit()
-	api := host.Of(in.world).API(int(f.Node))
-	if api == nil {
-		return func() {}
-	}
-	return api.Fail(f.Then, f.Handled, f.Times, time.Duration(f.By), hit)
+	return atPart(in.partsOf(f.Node).API, func(api ability.API) func() {
+		return api.Fail(f.Then, f.Handled, f.Times, time.Duration(f.By), hit)
+	})
 }
 
 var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *draw) Fault {
@@ -91,5 +89,3 @@ var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *dr
 	}
 	return f
 }}
-
-func hasAPI(s Shape) bool { return len(s.APIs) > 0 }

@@ -10,7 +10,7 @@ import (
 
 func TestBitRotOfMachinesLastsUntilTheFaultsEnd(t *testing.T) {
 	profile, _ := faults.FindProfile("disk")
-	shape := faults.Shape{Nodes: 3, Span: 5 * time.Second, Machines: true}
+	shape := faults.Shape{Nodes: 3, Span: 5 * time.Second, Connections: true, SystemCalls: true, Threads: true}
 	drawn := 0
 	for seed := range 50 {
 		for _, e := range profile.Draw(choice.Seed(seed), shape) {

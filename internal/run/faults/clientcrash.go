@@ -27,8 +27,6 @@ func (ClientCrash) generator() generator {
 	return generator{kind: "clientcrash", needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes}
 }
 
-func hasClients(s Shape) bool { return len(s.Clients) > 0 }
-
 func (d *draw) clientCrash() Fault { return ClientCrash{among(d, d.shape.Clients...)} }
 
 // clientCrashes draws a few crashes at random times. Those mostly meet an idle client, so most plans also aim at operations.

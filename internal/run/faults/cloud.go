@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/sim"
 )
 
@@ -51,31 +52,33 @@ func (f Blackhole) String() string {
 	return "silence the connection " + Reset(f).message() + ", for good"
 }
 
-func (f NewAddress) prepare(in *Injector) { host.Of(in.world).UseNameServer(int(f.Node)) }
-func (f NXDomain) prepare(in *Injector)   { host.Of(in.world).UseNameServer(int(f.Node)) }
+func (f NewAddress) prepare(in *Injector) { in.useNameServer(f.Node) }
+func (f NXDomain) prepare(in *Injector)   { in.useNameServer(f.Node) }
 
 func (f NewAddress) inject(in *Injector) func() {
-	former := host.Silent
+	former := ability.Silent
 	if f.Unreachable {
-		former = host.Unreachable
+		former = ability.Unreachable
 	}
-	return host.Of(in.world).RenewAddress(int(f.Node), former, in.awaitHit())
+	hit := in.awaitHit()
+	return atPart(in.partsOf(f.Node).Name, func(name ability.Name) func() { return name.RenewAddress(former, hit) })
 }
 
 func (f NXDomain) inject(in *Injector) func() {
-	return host.Of(in.world).RemoveNameWhileDown(int(f.Node), in.awaitHit())
+	hit := in.awaitHit()
+	return atPart(in.partsOf(f.Node).Name, func(name ability.Name) func() { return name.RemoveWhileDown(hit) })
 }
 
 func (f Blackhole) inject(in *Injector) func() {
-	return host.Of(in.world).Blackhole(Reset(f).selects(), in.awaitHit())
+	return connections.Blackhole(in.world, Reset(f).selects(), in.awaitHit())
 }
 
 // cloudGenerators are used only by the profile "cloud", or if [Shape.With] has their kinds.
 var cloudGenerators = []generator{
-	{kind: "newaddress", requested: true, machines: true, make: (*draw).newAddress, series: (*draw).newAddresses},
-	{kind: "nxdomain", requested: true, machines: true, make: (*draw).nxDomain, series: (*draw).nxDomains},
-	{kind: "blackhole", requested: true, machines: true, make: (*draw).blackhole, series: (*draw).blackholes},
-	{kind: "failover", requested: true, databases: true, make: (*draw).failover, series: (*draw).failovers},
+	{kind: "newaddress", requested: true, needs: hasConnections, make: (*draw).newAddress, series: (*draw).newAddresses},
+	{kind: "nxdomain", requested: true, needs: hasConnections, make: (*draw).nxDomain, series: (*draw).nxDomains},
+	{kind: "blackhole", requested: true, needs: hasConnections, make: (*draw).blackhole, series: (*draw).blackholes},
+	{kind: "failover", requested: true, needs: hasDatabases, make: (*draw).failover, series: (*draw).failovers},
 }
 
 // cloudRestarts take servers down, which new addresses and missing names need. They are few, because a restart also

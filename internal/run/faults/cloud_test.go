@@ -53,7 +53,7 @@ func TestCloudRestartsOnlyAsTheShapeAllows(t *testing.T) {
 		t.Errorf("without crashes and kills: got %v", drawn)
 	}
 
-	reliable := faults.Shape{Nodes: 1, Span: shape.Span, Machines: true, Reliable: []sim.NodeID{1}}
+	reliable := faults.Shape{Nodes: 1, Span: shape.Span, Connections: true, SystemCalls: true, Threads: true, Reliable: []sim.NodeID{1}}
 	drawn = kindsDrawnBy(t, cloud, reliable)
 	if drawn["crash"] || drawn["kill"] || drawn["newaddress"] || drawn["nxdomain"] || !drawn["blackhole"] {
 		t.Errorf("for a reliable server: got %v", drawn)

@@ -4,7 +4,8 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/sim"
 )
 
@@ -59,28 +60,28 @@ func (f Reset) message() string {
 	}
 }
 
-func (f Reset) selects() host.Message {
-	return host.Message{Node: int(f.Node), Sends: f.When == "sends", Clients: f.Clients, Times: f.Times}
+func (f Reset) selects() connections.Message {
+	return connections.Message{Node: f.Node, Sends: f.When == "sends", Clients: f.Clients, Times: f.Times}
 }
 
 func (f Reset) inject(in *Injector) func() {
-	return host.Of(in.world).Reset(f.selects(), in.awaitHit())
+	return connections.Reset(in.world, f.selects(), in.awaitHit())
 }
 
 func (f Stall) inject(in *Injector) func() {
-	return host.Of(in.world).Stall(Reset(f).selects(), in.awaitHit())
+	return connections.Stall(in.world, Reset(f).selects(), in.awaitHit())
 }
 
 func (f Lookup) prepare(in *Injector) {
 	for _, node := range f.Nodes {
-		host.Of(in.world).UseNameServer(int(node))
+		in.useNameServer(node)
 	}
 }
 
 func (f Lookup) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return host.Of(in.world).FailLookups(int(node), f.Silent, hit)
+		return atPart(in.partsOf(node).Name, func(name ability.Name) func() { return name.FailLookups(f.Silent, hit) })
 	})
 }
 
@@ -90,12 +91,12 @@ func connectionGenerators(requested bool) []generator {
 	return []generator{
 		{kind: "reset", max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
 		{kind: "stall", max: 3, requested: requested, make: func(d *draw) Fault {
-			if d.shape.MaxDelay > 0 && !d.shape.Machines { // it would add to the other delays of a message
+			if d.shape.MaxDelay > 0 && !d.shape.Connections { // without TCP, it would add to the other delays of a message
 				return nil
 			}
 			return Stall(d.reset())
 		}},
-		{kind: "lookup", max: 2, requested: requested, machines: true, make: func(d *draw) Fault {
+		{kind: "lookup", max: 2, requested: requested, needs: hasConnections, make: func(d *draw) Fault {
 			return Lookup{d.victims(), d.N(4) == 1}
 		}},
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -68,46 +68,43 @@ func (s Shape) checkDatabase(node sim.NodeID) error {
 }
 
 // atDatabase injects a fault. It has no effect on a node that is no database.
-func atDatabase(in *Injector, node sim.NodeID, inject func(d host.Database, hit func()) func()) func() {
+func atDatabase(in *Injector, node sim.NodeID, inject func(d ability.Database, hit func()) func()) func() {
 	hit := in.awaitHit()
-	if d := host.Of(in.world).Database(int(node)); d != nil {
-		return inject(d, hit)
-	}
-	return func() {}
+	return atPart(in.partsOf(node).Database, func(d ability.Database) func() { return inject(d, hit) })
 }
 
 func (f DBCommit) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d ability.Database, hit func()) func() {
 		return d.LoseCommit(f.When == "after", f.Times, hit)
 	})
 }
 
 func (f DBSlow) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d ability.Database, hit func()) func() {
 		return d.Slow(uint32(f.Rate), time.Duration(f.By), hit)
 	})
 }
 
 func (f DBFull) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() { return d.LimitSessions(f.Left, hit) })
+	return atDatabase(in, f.Node, func(d ability.Database, hit func()) func() { return d.LimitSessions(f.Left, hit) })
 }
 
 func (f DBRestart) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() {
+	return atDatabase(in, f.Node, func(d ability.Database, hit func()) func() {
 		hit()
 		return d.ShutDown()
 	})
 }
 
 var databaseGenerators = []generator{
-	{kind: "dbcommit", max: 6, databases: true, make: func(d *draw) Fault {
+	{kind: "dbcommit", max: 6, needs: hasDatabases, make: func(d *draw) Fault {
 		return DBCommit{Node: d.database(), When: []string{"after", "before", "after"}[d.N(3)], Times: int(1 + d.N(3))}
 	}},
-	{kind: "dbslow", max: 2, databases: true, make: func(d *draw) Fault {
+	{kind: "dbslow", max: 2, needs: hasDatabases, make: func(d *draw) Fault {
 		return DBSlow{d.database(), d.upTo(choice.Always), Duration(5 * time.Millisecond << d.N(10))}
 	}},
-	{kind: "dbfull", max: 1, databases: true, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
-	{kind: "dbrestart", max: 1, databases: true, make: func(d *draw) Fault { return DBRestart{d.database()} }},
+	{kind: "dbfull", max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
+	{kind: "dbrestart", max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBRestart{d.database()} }},
 }
 
 func (d *draw) database() sim.NodeID { return d.shape.Databases[d.N(uint64(len(d.shape.Databases)))] }

@@ -7,7 +7,7 @@ import (
 	"seedbed.example/sim"
 )
 
-var stops = generator{kind: "stop", max: 2, programs: true, make: func(d *draw) Fault {
+var stops = generator{kind: "stop", max: 2, needs: hasVersions, make: func(d *draw) Fault {
 	programs := d.shape.having(0)
 	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
 	f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
@@ -25,7 +25,7 @@ func (a *Allowance) avoidsKills() bool {
 // fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
 const fullGrace = Duration(30 * time.Second)
 
-var upgrades = generator{kind: "upgrade", programs: true, series: (*draw).deployment, make: func(d *draw) Fault {
+var upgrades = generator{kind: "upgrade", needs: hasVersions, series: (*draw).deployment, make: func(d *draw) Fault {
 	if nodes := d.shape.having(1); len(nodes) > 0 {
 		return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
 	}
@@ -36,7 +36,7 @@ var upgrades = generator{kind: "upgrade", programs: true, series: (*draw).deploy
 var deployGenerators = []generator{
 	stops,
 	upgrades,
-	{kind: "rollback", programs: true, make: func(d *draw) Fault {
+	{kind: "rollback", needs: hasVersions, make: func(d *draw) Fault {
 		if nodes := d.shape.having(1); len(nodes) > 0 {
 			return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))
 		}

@@ -3,7 +3,7 @@ package faults
 import (
 	"fmt"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
 
@@ -27,10 +27,10 @@ func (f Failover) String() string {
 
 func (f Failover) check(s Shape) error { return s.checkDatabase(f.Node) }
 
-func (f Failover) prepare(in *Injector) { host.Of(in.world).UseNameServer(int(f.Node)) }
+func (f Failover) prepare(in *Injector) { in.useNameServer(f.Node) }
 
 func (f Failover) inject(in *Injector) func() {
-	return atDatabase(in, f.Node, func(d host.Database, hit func()) func() { return d.FailOver(f.Old == "silent", hit) })
+	return atDatabase(in, f.Node, func(d ability.Database, hit func()) func() { return d.FailOver(f.Old == "silent", hit) })
 }
 
 func (d *draw) failover() Fault {

@@ -7,9 +7,9 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/network"
 	"seedbed.example/sim"
@@ -278,10 +278,10 @@ func (in *Injector) CoreAmong(source choice.Source, nodes []sim.NodeID, size int
 	for len(core) > size && in.Risk(core[len(core)-1]) > 0 {
 		core = core[:len(core)-1]
 	}
-	// A node that is half cut off can disturb the others more than one that is silent, so it mostly stays outside. On a
-	// machine such a cut stalls its connections in both directions.
+	// A node that is half cut off can disturb the others more than one that is silent, so it mostly stays outside. That
+	// does not hold with connections, which such a cut stalls in both directions.
 	for _, node := range in.Deaf() {
-		if len(core) > size && !host.Of(in.world).HasMachines() && choice.NewStream(source, "core", "deaf").N(4) > 0 {
+		if len(core) > size && !ability.Any(in.world, ability.Connect) && choice.NewStream(source, "core", "deaf").N(4) > 0 {
 			core = without(core, []sim.NodeID{node})
 		}
 	}

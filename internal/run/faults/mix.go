@@ -12,17 +12,14 @@ import (
 // many faults at once, some a quick series of leaders, and some are hidden by any other fault, which restarts what
 // was stuck. docs/measurements/search.md measures the whole.
 type style struct {
-	weight   int
-	machines bool   // it is only for worlds with machines, whose goroutines race without any fault
-	versions bool   // it is only for programs that can be upgraded
-	database bool   // it is only for worlds with a database
-	api      bool   // it is only for worlds with an outside API
-	needs    string // a kind of fault without which it would be calm
-	pct      int    // how many of four runs are PCT runs, in addition
-	profile  func(d *choice.Stream, a *Allowance) Profile
+	weight  int
+	fits    func(Shape) bool // whether the servers can do what the style is about; nil if all can
+	needs   string           // a kind of fault without which it would be calm
+	pct     int              // how many of four runs are PCT runs, in addition
+	profile func(d *choice.Stream, a *Allowance) Profile
 }
 
-// styles are for machines, and for nodes without faults that react. See [nodeStyles].
+// styles are for servers with threads, and for others if no faults may react. See [nodeStyles].
 var styles = []style{
 	{weight: 2, pct: 1, profile: named("swarm")},
 	{weight: 4, profile: named("chaos")},
@@ -33,14 +30,14 @@ var styles = []style{
 		return Profile{ID: "jitter", generators: []generator{jitter}}
 	}},
 	{weight: 3, needs: "delay", pct: 4, profile: named("calm")},
-	{weight: 6, machines: true, profile: machineStyle},
-	{weight: 2, machines: true, needs: "preempt", profile: func(*choice.Stream, *Allowance) Profile {
+	{weight: 6, fits: hasSystemCalls, profile: machineStyle},
+	{weight: 2, fits: hasThreads, needs: "preempt", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "single", generators: []generator{preemptions}}
 	}},
-	{weight: 2, machines: true, profile: named("calm")},
-	{weight: 8, versions: true, needs: "upgrade", profile: named("deploy")},
-	{weight: 10, database: true, profile: named("database")},
-	{weight: 8, api: true, needs: "api", profile: func(*choice.Stream, *Allowance) Profile {
+	{weight: 2, fits: hasThreads, profile: named("calm")}, // threads race without any fault
+	{weight: 8, fits: hasUpgrades, needs: "upgrade", profile: named("deploy")},
+	{weight: 10, fits: hasDatabases, profile: named("database")},
+	{weight: 8, fits: hasAPI, needs: "api", profile: func(*choice.Stream, *Allowance) Profile {
 		return Profile{ID: "single", generators: []generator{apiFailures}}
 	}},
 }
@@ -62,7 +59,7 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 		p, _ = FindProfile("restart")
 		return p, mode
 	}
-	if !shape.Machines && a.permits("react") {
+	if !shape.Threads && a.permits("react") { // those styles need to see the handlers and timers of the servers
 		return a.pickForNodes(source)
 	}
 	p, reacts := pickReacting(source, a)
@@ -73,8 +70,7 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 	var weighted []*style
 	for i := range styles {
 		s := &styles[i]
-		if (shape.Machines || !s.machines) && (len(shape.having(1)) > 0 || !s.versions) && a.permits(s.needs) &&
-			(len(shape.Databases) > 0 || !s.database) && (hasAPI(shape) || !s.api) {
+		if (s.fits == nil || s.fits(shape)) && a.permits(s.needs) {
 			weighted = append(weighted, slices.Repeat([]*style{s}, s.weight)...)
 		}
 	}
@@ -149,9 +145,9 @@ func inTurns(d *choice.Stream, s Shape, generators ...generator) Profile {
 	return p
 }
 
-// haste draws [Profile.haste]. Starting a machine takes real time, so there the turns are fewer.
+// haste draws [Profile.haste]. The start of a server with threads takes much real time, so it gets fewer turns.
 func haste(d *choice.Stream, s Shape) int {
-	if s.Machines {
+	if s.Threads {
 		return int(d.N(2))
 	}
 	return int(d.N(4))

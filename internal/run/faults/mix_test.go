@@ -25,7 +25,7 @@ func stylesOf(shape faults.Shape) map[string]int {
 
 func TestMixHasEveryStyle(t *testing.T) {
 	nodes := shape
-	nodes.Machines = false
+	nodes.Connections, nodes.SystemCalls, nodes.Threads = false, false, false
 	styles := stylesOf(nodes)
 	for _, style := range []string{"swarm", "chaos", "turns", "pct", "react"} {
 		if styles[style] < 5 {
@@ -45,7 +45,8 @@ func TestMixHasEveryStyle(t *testing.T) {
 
 func TestMixWastesNoRunsOnExcludedDelays(t *testing.T) {
 	shape := shape
-	shape.Without, shape.Machines = []string{"delay"}, false
+	shape.Without = []string{"delay"}
+	shape.Connections, shape.SystemCalls, shape.Threads = false, false, false
 	if styles := stylesOf(shape); styles["pct"]+styles["jitter"]+styles["calm"] > 0 {
 		t.Errorf("got %v", styles)
 	}
@@ -55,7 +56,8 @@ func TestMixDrawsOnlyWhatTheShapeAllows(t *testing.T) {
 	mix, _ := faults.FindProfile("mix")
 	for i, kind := range faults.Kinds() {
 		shape := shape
-		shape.Without, shape.MaxDown, shape.AllNeeded, shape.Machines = []string{kind.ID}, i%3, i%2 == 0, i%5 == 0
+		shape.Without, shape.MaxDown, shape.AllNeeded = []string{kind.ID}, i%3, i%2 == 0
+		shape.Connections, shape.SystemCalls, shape.Threads = i%5 == 0, i%5 == 0, i%5 == 0
 		allowed := append(mix.Kinds(shape), "react", "steady")
 		for seed := range choice.Seed(12) {
 			plan := mix.Draw(seed+choice.Seed(100*i), shape)

@@ -42,7 +42,7 @@ var nodeStyles = []reactStyle{
 // pivots gets a fifth of all runs, since its bugs need the longest chains of faults.
 var pivots = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: pivotsStyle}
 
-// pickForNodes is [Allowance.pick] for a world without machines.
+// pickForNodes is [Allowance.pick] for a world whose servers all have handlers, and no threads.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
 	if picksStrands(source, a) {
 		return strands.profile(choice.NewStream(source, "plan", "mix")), mode
@@ -74,7 +74,7 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 
 // Complete adds the faults to a drawn plan that the profile "mix" gives a few runs of nodes, whatever their styles are.
 func (a Allowance) Complete(plan Plan, source choice.Source) Plan {
-	if !a.profile.mix || a.shape.Machines {
+	if !a.profile.mix || a.shape.Connections { // TCP refuses calls by itself, and lets no server send that can't hear
 		return plan
 	}
 	return a.withDeafLeader(a.withRefusals(plan, source), source)

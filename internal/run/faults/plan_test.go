@@ -18,7 +18,7 @@ import (
 )
 
 var shape = faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Ask", "Answer"}, Points: []string{"asked", "answered"}, Alternatives: []string{"ask twice", "answer late"},
-	Versions: []int{3, 3, 2, 1, 0}, Machines: true, Databases: []sim.NodeID{5}}
+	Versions: []int{3, 3, 2, 1, 0}, Connections: true, SystemCalls: true, Threads: true, Databases: []sim.NodeID{5}}
 
 func TestReadPlanReadsWhatWriteJSONWrites(t *testing.T) {
 	for _, profile := range faults.Profiles() {
@@ -46,7 +46,7 @@ func TestDrawnPlansFitTheShape(t *testing.T) {
 				shape := faults.Shape{
 					Nodes: nodes + 1, Span: 300 * time.Millisecond, Points: []string{"asked"}, Alternatives: []string{"ask twice"},
 					MaxDown: int(seed) % 4, MaxDrift: []int{0, 7, 200, 100_000}[seed%4], MaxOffset: time.Duration(seed%3) * 20 * time.Millisecond,
-					Versions: slices.Repeat([]int{int(seed) % 5}, nodes+1), Machines: seed%3 > 0,
+					Versions: slices.Repeat([]int{int(seed) % 5}, nodes+1), Connections: seed%3 > 0, SystemCalls: seed%3 > 0, Threads: seed%3 > 0,
 				}
 				plan := profile.Draw(seed, shape)
 				if err := plan.Check(shape); err != nil {

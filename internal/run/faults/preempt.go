@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
 
@@ -23,18 +23,23 @@ func (f Preempt) String() string {
 
 func (f Preempt) prepare(in *Injector) {
 	for _, node := range f.Nodes {
-		host.Of(in.world).CountSites(int(node))
+		threads := in.partsOf(node).Threads
+		if threads != nil {
+			threads.CountSites()
+		}
 	}
 }
 
 func (f Preempt) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return host.Of(in.world).Preempt(int(node), time.Duration(f.By), in.ends, hit)
+		return atPart(in.partsOf(node).Threads, func(threads ability.Threads) func() {
+			return threads.Preempt(time.Duration(f.By), in.ends, hit)
+		})
 	})
 }
 
-var preemptions = generator{kind: "preempt", machines: true, series: (*draw).preemptions, make: (*draw).preempt}
+var preemptions = generator{kind: "preempt", needs: hasThreads, series: (*draw).preemptions, make: (*draw).preempt}
 
 // preempt draws the fault for as many nodes as may be paused.
 func (d *draw) preempt() Fault {

@@ -56,8 +56,12 @@ type Shape struct {
 	// with another: "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset"
 	// and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
 	With []string
-	// Machines means that the world has machines.
-	Machines bool
+	// Connections means that some servers or clients use TCP and look up names.
+	Connections bool
+	// SystemCalls means that some use their files and sockets through a kernel.
+	SystemCalls bool
+	// Threads means that some have goroutines or threads instead of handlers. Machines and programs have all three.
+	Threads bool
 
 	// Limits for faults that overlap, for systems that promise nothing beyond them.
 
@@ -78,13 +82,8 @@ type generator struct {
 	make func(d *draw) Fault // nil if the shape does not allow the fault
 	// series draws entries that depend on each other, instead of make.
 	series func(d *draw) Plan
-	// programs says that the fault is only for programs. Without any it makes no choice, not even for a swarm.
-	programs bool
-	// machines says the same of machines, which programs are too.
-	machines bool
-	// databases says the same of databases.
-	databases bool
-	// needs, unless it is nil, says the same of whatever it looks for in a shape.
+	// needs, unless it is nil, reports whether the servers can have the fault. If they can't, the generator makes no choice,
+	// not even for a swarm.
 	needs func(s Shape) bool
 	// requested says that the profile draws the kind as if [Shape.With] had it.
 	requested bool
@@ -244,8 +243,8 @@ func (g *generator) entry(d *draw) Entry {
 	if _, clog := e.Fault.(Clog); clog && e.For == 0 {
 		e.For = d.shape.Span - e.At
 	}
-	// Only what is read can rot. Real code reads its files seldom, and gets too few runs for faults that meet no read.
-	if _, rot := e.Fault.(BitRot); rot && d.shape.Machines && e.For > 0 {
+	// Only what is read can rot. Code with a kernel reads its files seldom, and gets too few runs for faults that meet no read.
+	if _, rot := e.Fault.(BitRot); rot && d.shape.SystemCalls && e.For > 0 {
 		e.For = d.shape.Span - e.At
 	}
 	return e

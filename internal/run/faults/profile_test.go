@@ -18,8 +18,10 @@ func drawShape(t *rapid.T) faults.Shape {
 		Nodes: rapid.IntRange(1, 7).Draw(t, "nodes"), Span: 5 * time.Second,
 		Kinds: rapid.SliceOfN(rapid.SampledFrom([]string{"Vote", "Append"}), 0, 2).Draw(t, "kinds"), AllNeeded: rapid.Bool().Draw(t, "all needed"),
 		MaxDown: rapid.IntRange(0, 3).Draw(t, "max down"), MaxOffset: time.Duration(rapid.IntRange(0, 1).Draw(t, "max offset")) * time.Second,
-		Versions: rapid.SliceOfN(rapid.IntRange(0, 3), 0, 3).Draw(t, "versions"),
-		Machines: rapid.Bool().Draw(t, "machines"),
+		Versions:    rapid.SliceOfN(rapid.IntRange(0, 3), 0, 3).Draw(t, "versions"),
+		Connections: rapid.Bool().Draw(t, "connections"),
+		SystemCalls: rapid.Bool().Draw(t, "system calls"),
+		Threads:     rapid.Bool().Draw(t, "threads"),
 	}
 }
 

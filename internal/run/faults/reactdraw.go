@@ -97,7 +97,7 @@ func (d *draw) partOfSpan(n time.Duration) Duration {
 // the shape lacks those. It is a [React], which learns them from the run.
 func (g *generator) withoutNames(d *draw) Plan {
 	s := d.shape
-	if s.Machines || !d.allowed.permits("react") {
+	if s.Connections || !d.allowed.permits("react") { // the bytes of a connection have no types that it could learn
 		return nil
 	}
 	var f React

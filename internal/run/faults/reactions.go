@@ -6,7 +6,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simnet"
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -185,7 +185,8 @@ func (o *occasion) interrupt(p *engine.Operation) {
 	f.Then, f.Lasts = "crash", Duration(o.length())
 	f.After = f.Operation != "point"
 	// A crash after an operation on the disk takes effect at the next one that is watched, and a plain plan watches fewer.
-	if o.Disks && !host.Of(o.in.world).HasMachines() {
+	// A system call has no such lag.
+	if o.Disks && !ability.Any(o.in.world, ability.CallSystem) {
 		f.After = false
 	}
 	if !o.strikeHere(f, p) {

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
-	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -154,7 +154,7 @@ func (r *reactor) sourceOf(p *engine.Operation) *source {
 		return nil
 	}
 	// The call stacks of a node would cost more than its whole run. Its causes tell its writes apart well enough.
-	if p.Name == "" && host.Of(r.in.world).HasMachines() {
+	if p.Name == "" && ability.Any(r.in.world, ability.CallSystem) {
 		return r.sourceOfCall(p)
 	}
 	if p.Kind == "" {

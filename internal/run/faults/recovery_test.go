@@ -21,7 +21,7 @@ func TestWhoGetsTheDemandingKinds(t *testing.T) {
 	}{
 		{"chaos", faults.Shape{}, all},
 		{"chaos", faults.Shape{AllNeeded: true}, all},
-		{"chaos", faults.Shape{Machines: true, AllNeeded: true}, all},
+		{"chaos", faults.Shape{Connections: true, SystemCalls: true, Threads: true, AllNeeded: true}, all},
 		{"chaos", faults.Shape{Without: []string{"crash", "diskfull", "unreadable"}}, ""},
 		{"chaos", faults.Shape{With: []string{"readerror"}, Without: []string{"crash", "diskfull", "unreadable"}}, "readerror"},
 		{"crash", faults.Shape{}, "kill"},

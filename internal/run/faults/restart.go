@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -24,14 +24,17 @@ func (f SlowStart) String() string {
 }
 
 func (f SlowStart) inject(in *Injector) func() {
-	return host.Of(in.world).SlowStarts(int(f.Node), f.Rate, time.Duration(f.By), in.awaitHit())
+	hit := in.awaitHit()
+	return atPart(in.partsOf(f.Node).Startup, func(startup ability.Startup) func() {
+		return startup.Slow(f.Rate, time.Duration(f.By), hit)
+	})
 }
 
 // restartGenerators are those of the profile "restart". A fault at a random time rarely comes between an acknowledgement
 // and the write that should have preceded it, or within a start.
 var restartGenerators = []generator{
-	{kind: "place", machines: true, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
-	{kind: "slowstart", machines: true, each: eachNode, make: func(d *draw) Fault {
+	{kind: "place", needs: hasSystemCalls, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
+	{kind: "slowstart", needs: hasSystemCalls, each: eachNode, make: func(d *draw) Fault {
 		if slices.Contains(d.shape.Databases, d.self()) {
 			return nil
 		}
@@ -85,7 +88,7 @@ const restartsOneIn = 8
 // picksRestarts draws whether a run of the mix has the profile "restart". That is for services, whose clients wait for
 // acknowledgements.
 func picksRestarts(source choice.Source, a *Allowance) bool {
-	service := a.shape.Machines && (len(a.shape.having(0)) > 0 || a.requests("place"))
+	service := a.shape.SystemCalls && (hasVersions(a.shape) || a.requests("place"))
 	if !service || !restartGenerators[0].fits(a) {
 		return false
 	}

@@ -33,7 +33,9 @@ func (pl *planning) shape() faults.Shape {
 	shape := pl.setup.shape(len(pl.servers))
 	shape.Span = pl.phases.faultsEnd
 	shape.Points = append(slices.Clip(shape.Points), ability.Points(pl.world)...)
-	shape.Machines = ability.Any(pl.world, ability.CallSystem)
+	shape.Connections = ability.Any(pl.world, ability.Connect)
+	shape.SystemCalls = ability.Any(pl.world, ability.CallSystem)
+	shape.Threads = ability.Any(pl.world, ability.RunThreads)
 	for _, id := range pl.servers {
 		shape.Versions = append(shape.Versions, versions.Count(pl.world, id))
 	}
@@ -103,7 +105,7 @@ func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err 
 		return nil, nil, nil
 	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
 		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
-	case (profile.ID == "restart" || profile.ID == "cloud") && !shape.Machines:
+	case profile.ID == "restart" && !shape.SystemCalls, profile.ID == "cloud" && !shape.Connections:
 		profile, _ = faults.FindProfile("crash")
 	case profile.ID == "database" && len(shape.Databases) == 0:
 		profile, _ = faults.FindProfile("connection")

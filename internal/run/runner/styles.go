@@ -46,7 +46,7 @@ var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
 func (pl *planning) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
-	if profile.ID != "mix" || !shape.Machines || config.Choices.IsPCT() {
+	if profile.ID != "mix" || !shape.SystemCalls || config.Choices.IsPCT() {
 		return nil
 	}
 	draw := choice.NewStream(pl.source, "plan", "setup style")
@@ -80,7 +80,7 @@ func (p *planner) during(from, to time.Duration) time.Duration {
 // mayLoseConnections reports whether connections between servers may die without a reset. Correct code takes minutes to
 // notice that, and only the default bound grows by those: see [patience.detection].
 func mayLoseConnections(setup *Setup, shape faults.Shape, allowed faults.Allowance) bool {
-	hasConnections := shape.Machines && shape.Nodes > 1
+	hasConnections := shape.Connections && shape.Nodes > 1
 	return hasConnections && setup.Faults == "mix" && setup.Bound == defaultBound && !allowed.Excludes("blackhole")
 }
 
