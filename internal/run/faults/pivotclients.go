@@ -8,35 +8,42 @@ import (
 	"seedbed.example/sim"
 )
 
-// A scene is over in milliseconds, so an operation at a random time would hardly ever meet one. The reaction "pivot" wakes
-// the clients when there is something to see.
+// This file has what the reaction "pivot", which reactpivot.go explains, does with clients. A period is over in milliseconds,
+// so an operation at a random time would hardly ever meet one. The clients therefore rest, and the reaction wakes them with a
+// [Cue] when a new quorum needs work, and when they could read stale data.
 //
-// In a shielded scene, clients can't reach the outsiders until the quorum has completed an operation. A write that is stuck
-// in a deposed leader would block its reads, and so hide that they are stale.
+// In a shielded period, only the clients that were woken for such a read can reach the outsiders. A write that is stuck in a
+// deposed leader would block its reads, and so hide that they are stale.
+
+// pivotClients is what the reaction remembers of clients. Its slices are indexed by the IDs of clients, and grow as needed.
+type pivotClients struct {
+	lastServer []sim.NodeID // to which a client has last sent a message
+	lastCued   []int        // the last of its operations that has got a cue
+}
 
 // observeRequest is called for each message of a client to a server.
 func (s *pivoting) observeRequest(src *source, p *engine.Operation) {
 	client := sim.NodeID(p.Peer)
-	for len(s.askedBy) <= p.Peer {
-		s.askedBy = append(s.askedBy, 0)
+	for len(s.clients.lastServer) <= p.Peer {
+		s.clients.lastServer = append(s.clients.lastServer, 0)
 	}
-	s.askedBy[client] = src.Node
-	if !s.outside[src.Node] || !s.shielded || has(s.witnesses, client) || p.Fate != (simnet.Fate{}) {
+	s.clients.lastServer[client] = src.Node
+	if !s.outside[src.Node] || !s.shielded || has(s.probes, client) || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	s.holdRequest(src, p)
 	if !has(s.turnedAway, client) {
 		s.turnedAway = append(s.turnedAway, client)
 	}
-	if s.mayEnd(p.Now) && s.chance(50) { // so that the request may find a new leader
-		s.nextScene(p, sceneEnd{})
+	if s.mayEnd(p.Now) && s.chance(evenOdds) { // so that the request may find a new leader
+		s.switchQuorum(p, quorumSwitch{})
 	}
 }
 
-// retryTurnedAway wakes the clients whose operations have failed at an outsider, while the scene waits for an operation.
+// retryTurnedAway wakes the clients whose operations have failed at an outsider, while the period waits for an operation.
 // Otherwise those that don't retry by themselves would rest until the deposed leader has stepped down.
 func (s *pivoting) retryTurnedAway(now time.Duration) {
-	if !s.lasting {
+	if !s.awaitsOperation {
 		return
 	}
 	for _, client := range s.turnedAway {
@@ -47,28 +54,28 @@ func (s *pivoting) retryTurnedAway(now time.Duration) {
 // cueSomeClients gives a new quorum something to do.
 func (s *pivoting) cueSomeClients(at time.Duration) {
 	for _, client := range s.in.world.Clients() {
-		if s.chance(40) {
+		if s.chance(wakeClientAtSwitch) {
 			s.cue(client, at, false)
 		}
 	}
 }
 
-// callWitnesses is called when a server completes an operation. It wakes the idle clients that have last turned to another
-// member, since they will go there again. The first one reads what has just been changed.
-func (s *pivoting) callWitnesses(server sim.NodeID, p *engine.Operation) {
+// sendProbes is called when a server completes an operation. It wakes the idle clients that have last turned to another
+// member, since they will go there again, and that member may be out of date. The first one reads what has just been changed.
+func (s *pivoting) sendProbes(server sim.NodeID, p *engine.Operation) {
 	at, read := p.Now+roundTrips/2, true
-	for number, asked := range s.askedBy {
+	for number, asked := range s.clients.lastServer {
 		client := sim.NodeID(number)
-		if asked == server || number == p.Peer || !has(s.group, asked) {
+		if asked == server || number == p.Peer || !has(s.members.servers, asked) {
 			continue
 		}
 		woken := s.cue(client, at, read)
 		if !woken {
 			continue
 		}
-		s.witnesses = append(s.witnesses, client)
+		s.probes = append(s.probes, client)
 		if s.outside[asked] {
-			s.notBefore = at + 2*roundTrips
+			s.probesEnd = at + 2*roundTrips
 		}
 		at, read = at+roundTrips/2, false
 	}
@@ -78,13 +85,13 @@ func (s *pivoting) callWitnesses(server sim.NodeID, p *engine.Operation) {
 func (s *pivoting) cue(client sim.NodeID, at time.Duration, read bool) bool {
 	w := s.in.world
 	operation := w.AwaitedOperation(client)
-	for len(s.cued) <= int(client) {
-		s.cued = append(s.cued, 0)
+	for len(s.clients.lastCued) <= int(client) {
+		s.clients.lastCued = append(s.clients.lastCued, 0)
 	}
-	if operation <= s.cued[client] {
+	if operation <= s.clients.lastCued[client] {
 		return false
 	}
-	s.cued[client] = operation
+	s.clients.lastCued[client] = operation
 	cue := Cue{Client: w.Name(client), Operation: operation, Read: read}
 	cue.prepare(s.in)
 	s.strikeAt(Entry{soon(at), time.Microsecond, cue})

@@ -8,11 +8,11 @@ import (
 	"seedbed.example/sim"
 )
 
-// The reaction "pivot" holds what an outsider sends or is sent. All messages of one link and scene are one strike, a [Hold],
-// so that shrinking keeps or removes them together. Nobody knows in advance when they will be released, so they are sent
-// with the longest delay and hastened later.
+// The reaction "pivot", which reactpivot.go explains, holds back what an outsider sends or is sent. All messages of one link
+// and period are one strike, a [Hold], so that shrinking keeps or removes them together. Nobody knows in advance when they
+// will be released, so they are sent with the longest delay and hastened later.
 //
-// A link that keeps its order can't hasten a message. There each scene is a [Partition] instead.
+// A link that keeps its order can't hasten a message. There each period is a [Partition] instead.
 
 // pivotLinks is what the reaction remembers of links.
 type pivotLinks struct {
@@ -23,10 +23,14 @@ type pivotLinks struct {
 	arrivals map[uint64]time.Duration // of the messages that are being released, by their events
 }
 
+func newPivotLinks(size int) pivotLinks {
+	return pivotLinks{open: make(map[link]*batch), oldArrive: make([]time.Duration, size), arrivals: make(map[uint64]time.Duration)}
+}
+
 // A batch is the messages that one strike holds.
 type batch struct {
 	from, to sim.NodeID
-	scene    int
+	period   int
 	strike   int           // its index
 	release  time.Duration // from then on its messages take their usual time
 	messages []heldFlight
@@ -38,7 +42,7 @@ type heldFlight struct {
 	sent time.Duration
 }
 
-// cutsLinks reports whether the scenes are partitions.
+// cutsLinks reports whether the periods are partitions.
 func (s *pivoting) cutsLinks() bool { return s.in.inOrder }
 
 // keepBack holds a message from or to an outsider.
@@ -50,19 +54,19 @@ func (s *pivoting) keepBack(src *source, p *engine.Operation) {
 		return
 	}
 	from, to := src.Node, sim.NodeID(p.Peer)
-	scene := s.number
-	if p.Step == s.lastOfScene {
-		scene--
+	period := s.number
+	if p.Step == s.lateHandler {
+		period--
 	}
 	// A plan says by the time of its handler whether a message is held.
 	began := s.in.world.Now()
 	b := s.links.open[link{from, to}]
-	if b == nil || b.scene != scene || b.release <= p.Now {
-		b = &batch{from: from, to: to, scene: scene, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
+	if b == nil || b.period != period || b.release <= p.Now {
+		b = &batch{from: from, to: to, period: period, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
 		s.strikes = append(s.strikes, strike{Entry: Entry{At: began}})
 		s.in.effects[s.entry].begun = true
 		s.links.open[link{from, to}] = b
-		if s.chance(s.odds.arrives) {
+		if s.chance(s.odds.releasable) {
 			s.links.held = append(s.links.held, b)
 		}
 	}
@@ -80,7 +84,7 @@ func (s *pivoting) holdRequest(src *source, p *engine.Operation) {
 		o.drop(p)
 		return
 	}
-	b := &batch{from: sim.NodeID(p.Peer), to: src.Node, scene: s.number, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
+	b := &batch{from: sim.NodeID(p.Peer), to: src.Node, period: s.number, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
 	o.strikeMessage("delay", time.Duration(s.Lasts), p)
 	s.links.held = append(s.links.held, b)
 	s.noteFlight(b, p)
@@ -146,7 +150,7 @@ func (s *pivoting) settleReleases() {
 	}
 }
 
-// changeLinks is called when a scene begins. What the links of its quorum have lately held arrives from a time on, and for
+// changeLinks is called when a period begins. What the links of its quorum have lately held arrives from a time on, and for
 // each link at a time of its own.
 func (s *pivoting) changeLinks(now, reopens time.Duration) {
 	if s.cutsLinks() {
@@ -159,7 +163,7 @@ func (s *pivoting) changeLinks(now, reopens time.Duration) {
 	}
 	recent := make([]map[sim.NodeID][]*batch, len(s.outside)) // by sender and receiver
 	for _, b := range s.links.held {
-		if b.scene < s.number-2 || s.isClient(b.from) {
+		if b.period < s.number-2 || s.isClient(b.from) {
 			continue
 		}
 		if recent[b.from] == nil {
@@ -172,7 +176,7 @@ func (s *pivoting) changeLinks(now, reopens time.Duration) {
 	for _, from := range inside {
 		for _, to := range inside {
 			wasHeld := from != to && (s.wasOutside[from] || s.wasOutside[to])
-			if !wasHeld || s.chance(5) {
+			if !wasHeld || s.chance(linkKeepsOldMessages) {
 				continue
 			}
 			late := time.Duration(s.dice.roll(4)) * roundTrips
@@ -196,19 +200,20 @@ func (s *pivoting) reactsToOldMessages(server sim.NodeID, now time.Duration) boo
 	return now-arrived < 2*roundTrips
 }
 
-// greetWinner lets a server that has just won a vote get the requests that wait for it, and perhaps messages of any age.
-func (s *pivoting) greetWinner(winner sim.NodeID, now time.Duration) {
-	alsoOld := s.chance(s.odds.won)
+// releaseToNewLeader lets a server that has just won an election get the requests that wait for it, and perhaps messages of
+// any age.
+func (s *pivoting) releaseToNewLeader(leader sim.NodeID, now time.Duration) {
+	alsoOld := s.chance(s.odds.releaseToNewLeader)
 	s.release(now, func(b *batch) bool {
-		isWaitingRequest := s.isClient(b.from) && b.scene >= s.number-1
-		return b.to == winner && (isWaitingRequest || alsoOld && s.chance(50))
+		isWaitingRequest := s.isClient(b.from) && b.period >= s.number-1
+		return b.to == leader && (isWaitingRequest || alsoOld && s.chance(evenOdds))
 	})
 }
 
 // releaseOld lets a server or the receiver of its message get one batch, mostly a recent one.
 func (s *pivoting) releaseOld(server sim.NodeID, p *engine.Operation) {
 	at, peer := p.Now, sim.NodeID(p.Peer)
-	if !s.isClient(peer) && !s.outside[peer] && s.chance(50) {
+	if !s.isClient(peer) && !s.outside[peer] && s.chance(evenOdds) {
 		server = peer
 		at += time.Duration(s.dice.roll(2)) * roundTrips / 2 // before or after the message that is being sent
 	}
@@ -218,7 +223,7 @@ func (s *pivoting) releaseOld(server sim.NodeID, p *engine.Operation) {
 			continue
 		}
 		chosen = b
-		if s.chance(50) {
+		if s.chance(evenOdds) {
 			break
 		}
 	}
