@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/checkers/isolation"
 	"seedbed.example/internal/core/checklog"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/strategy"
@@ -107,6 +108,8 @@ func (a *app) printFaultKinds() {
 		}
 	}
 	a.printRows(rows)
+	badDisk := strings.Join(faultkind.Names(faultkind.BadDiskKinds()...), ", ")
+	fmt.Fprintf(a.out, "\n  In Setup.Without, %s stands for these faults:\n  %s\n", faultkind.BadDisk, badDisk)
 }
 
 func (a *app) listCommand() *cobra.Command {

@@ -29,7 +29,7 @@ func single(fsync string) simtest.World {
 			Workload: scenarios.Workload{Store: connect, Keys: 2, Functions: []history.Function{
 				history.Read, history.Write, history.CAS,
 			}},
-			Without: trustsDisk,
+			Without: []string{"baddisk"}, // Redis relies on fsync, and on reading what it has written
 			Check:   scenarios.Linearizable(w, "kv"),
 		}
 	}

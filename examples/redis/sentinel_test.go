@@ -11,9 +11,6 @@ import (
 	"seedbed.example/sim/redis"
 )
 
-// trustsDisk has the faults that Redis does not claim to survive. It relies on fsync, and on reading what it has written.
-var trustsDisk = []string{"syncignored", "syncfailure", "bitrot", "misdirect", "unreadable"}
-
 // sentinels are the addresses at which clients ask for the primary, whose name there is "main".
 const sentinels = "sentinel1:26379,sentinel2:26379,sentinel3:26379"
 

@@ -30,7 +30,7 @@ func TestUpgrade(t *testing.T) {
 		w.Program("worker", sim.Command{Package: "./cmd/worker", Args: []string{"-every=3s"}, Env: env, Files: files})
 		return scenarios.Setup{
 			Workload: scenarios.Workload{Store: connect, Keys: 2, Operations: 20},
-			Without:  []string{"bitrot", "misdirect", "unreadable", "syncignored", "syncfailure"}, // SQLite trusts its disk
+			Without:  []string{"baddisk"}, // SQLite trusts its disk
 			Check:    scenarios.Linearizable(w, "kv"),
 		}
 	})

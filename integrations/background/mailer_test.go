@@ -17,7 +17,7 @@ func mailer(w *sim.World, broken bool) scenarios.Setup {
 		Create: web.Request("POST", "http://mailer:8080/mails", `{"ref": "{name}"}`),
 		List:   web.Request("GET", "http://mail.example/messages", ""),
 	}.Setup(w)
-	setup.Without = append(setup.Without, trustsDisk...)
+	setup.Without = append(setup.Without, "baddisk")
 	setup.Without = append(setup.Without, "powerloss") // Redis may refuse to load a torn file.
 	setup.Bound = time.Minute
 	return setup

@@ -20,7 +20,7 @@ func monitors(w *sim.World, broken bool) scenarios.Setup {
 		Read:   web.Request("GET", "http://{host}:8080/monitors/{created.id}", ""),
 		Delete: web.Request("DELETE", "http://{host}:8080/monitors/{created.id}", ""),
 	}.Setup(w)
-	setup.Without = append(setup.Without, trustsDisk...)
+	setup.Without = append(setup.Without, "baddisk")
 	setup.Without = append(setup.Without, "powerloss") // Redis may refuse to load a torn file.
 	setup.Bound = time.Minute
 	return setup

@@ -43,7 +43,7 @@ func texts(w *sim.World, broken bool) scenarios.Setup {
 	return scenarios.Setup{
 		Ready:    healthy("texts"),
 		Workload: scenarios.Workload{Clients: 2, Operations: 20, Client: sender},
-		Without:  trustsDisk,
+		Without:  []string{"baddisk"},
 		Bound:    4 * time.Minute, // The longest backoff is two and a half minutes.
 	}
 }

@@ -26,9 +26,6 @@ var databaseSettings = map[string]string{
 	"tcp_user_timeout":                    "25000",
 }
 
-// A server with one copy of its data can't survive these faults.
-var trustsDisk = []string{"syncignored", "syncfailure", "bitrot", "misdirect", "unreadable"}
-
 func command(name string, broken bool) sim.Command {
 	env := []string{"DATABASE_URL=" + databaseURL, "REDIS_ADDR=redis:6379"}
 	if broken {

@@ -72,9 +72,6 @@ func (s *store) Do(in history.Input) (out history.Output, err error) {
 	return out, err
 }
 
-// trustsDisk has the faults that neither SQLite nor Redis claims to survive.
-var trustsDisk = []string{"syncignored", "syncfailure", "bitrot", "misdirect", "unreadable"}
-
 // linearizable returns the set-up of a world whose server is named kv.
 func linearizable(w *sim.World) scenarios.Setup {
 	connect := func(p *sim.Process) scenarios.Store {
@@ -82,7 +79,7 @@ func linearizable(w *sim.World) scenarios.Setup {
 	}
 	return scenarios.Setup{
 		Workload: scenarios.Workload{Store: connect, Keys: 2},
-		Without:  trustsDisk,
+		Without:  []string{"baddisk"}, // neither SQLite nor Redis claims to survive one
 		Check:    scenarios.Linearizable(w, "kv"),
 	}
 }

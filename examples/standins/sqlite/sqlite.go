@@ -9,7 +9,7 @@ import (
 )
 
 // Without is for Setup.Without. SQLite relies on fsync, and on reading back what it has written.
-var Without = []string{"syncignored", "syncfailure", "bitrot", "misdirect", "unreadable"}
+var Without = []string{"baddisk"}
 
 // Open opens a database in which a transaction is durable when its commit returns.
 func Open(path string) (*sql.DB, error) {

@@ -3,6 +3,8 @@ package faults
 import (
 	"fmt"
 	"slices"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // An Allowance says which faults a test allows: those that its profile draws or that it requests, without the effects that
@@ -11,7 +13,7 @@ type Allowance struct {
 	profile Profile
 	shape   Shape
 
-	// excludedBy has, for each kind that is excluded, the entry of [Shape.Without] that does so. Nothing ranges over it.
+	// excludedBy has, for each kind that is excluded, the kind in [Shape.Without] that does so. Nothing ranges over it.
 	excludedBy map[string]string
 
 	// byName says that Without leaves only a few kinds. Those are meant, whatever their effects are.
@@ -28,8 +30,8 @@ func (p Profile) Allowance(s Shape) Allowance {
 		return a
 	}
 	a.excludedBy = make(map[string]string, len(s.Without))
-	for _, name := range s.Without {
-		a.excludedBy[name] = name
+	for _, kind := range faultkind.Expand(s.Without) {
+		a.excludedBy[string(kind)] = string(kind)
 	}
 
 	left := 0
@@ -183,9 +185,13 @@ func (a Allowance) Limit(p Plan) Plan {
 func (a Allowance) CheckEffects(p Plan) error {
 	for _, e := range p {
 		name := a.exclusionOf(e.Fault)
-		if name != "" {
-			return fmt.Errorf("Setup.Without has %q, which excludes the fault \"%v\"", name, e)
+		if name == "" {
+			continue
 		}
+		if !slices.Contains(a.shape.Without, name) {
+			name = faultkind.BadDisk
+		}
+		return fmt.Errorf("Setup.Without has %q, which excludes the fault \"%v\"", name, e)
 	}
 	return nil
 }

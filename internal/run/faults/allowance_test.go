@@ -97,3 +97,21 @@ func TestPauseOfAClientIsADelay(t *testing.T) {
 		}
 	}
 }
+
+func TestBadDiskIsItsFiveKinds(t *testing.T) {
+	short, long := shape, shape
+	short.Without = []string{"baddisk"}
+	long.Without = []string{"bitrot", "misdirect", "unreadable", "syncignored", "syncfailure"}
+	for _, profile := range faults.Profiles() {
+		for seed := range choice.Seed(20) {
+			if got, want := profile.Draw(seed, short).String(), profile.Draw(seed, long).String(); got != want {
+				t.Fatalf("%s, seed %d: got\n%s\nwant\n%s", profile.ID, seed, got, want)
+			}
+		}
+	}
+	ignored := faults.Plan{{Fault: faults.SyncIgnored{Node: 1, Rate: choice.Always}}}
+	err := faults.Profile{}.Allowance(short).CheckEffects(ignored)
+	if err == nil || !strings.Contains(err.Error(), `has "baddisk"`) {
+		t.Errorf("got the error %v, want one with the name in Without", err)
+	}
+}

@@ -50,6 +50,7 @@ type Shape struct {
 
 	// Without are kinds of fault that are not drawn. Neither are the other kinds with their effects, such as "crashloop" for
 	// "crash", unless With has those. But a list that leaves at most 16 kinds, as one from [KindsExcept] does, keeps them all.
+	// The name "baddisk" stands for "bitrot", "misdirect", "unreadable", "syncignored" and "syncfailure".
 	Without []string
 	// With requests kinds that are otherwise not drawn. Those are "clientcrash", "clockstep" and the kinds that only the
 	// profile "cloud" has, which each profile with faults then has too. It also keeps a kind that Without would remove along

@@ -2,6 +2,7 @@ package runner_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -77,5 +78,25 @@ func TestPCTRunOfTheMixIsRepeatedByItsPlanAndItsMode(t *testing.T) {
 	}
 	if pct == 0 {
 		t.Error("no PCT run")
+	}
+}
+
+func TestBadDiskIsOnlyForWithout(t *testing.T) {
+	for _, c := range []struct {
+		without, with []string
+		want          string // in the error; "" for none
+	}{
+		{[]string{"baddisk"}, []string{"readerror"}, ""},
+		{[]string{"baddisk"}, []string{"bitrot"}, `With has "bitrot", which "baddisk" in Without excludes`},
+		{nil, []string{"baddisk"}, `With has "baddisk": want kinds of fault`},
+	} {
+		s := runner.New("disks", func(w *sim.World) runner.Setup {
+			w.Serve("server", func(p *sim.Process) { p.Sleep(time.Hour) })
+			return runner.Setup{Without: c.without, With: c.with, Span: time.Second}
+		})
+		_, err := s.Run(t.Context(), runner.Config{})
+		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("without %v and with %v: got the error %v, want %q", c.without, c.with, err, c.want)
+		}
 	}
 }

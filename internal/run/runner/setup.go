@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/clock"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -227,8 +228,9 @@ func (s *Setup) check(servers []sim.NodeID) error {
 				name, "backup")
 		}
 	}
-	for _, kind := range s.Without {
-		if _, ok := faults.FindKind(kind); !ok {
+	excluded := faultkind.Expand(s.Without)
+	for _, kind := range excluded {
+		if _, ok := faults.FindKind(string(kind)); !ok {
 			return fmt.Errorf("scenarios.Setup.Without has %q: want kinds of fault, such as %q", kind, "syncfailure")
 		}
 	}
@@ -238,6 +240,10 @@ func (s *Setup) check(servers []sim.NodeID) error {
 		}
 		if slices.Contains(s.Without, kind) {
 			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without", kind)
+		}
+		if slices.Contains(excluded, faultkind.ID(kind)) {
+			return fmt.Errorf("scenarios.Setup.With has %q, which %q in Without excludes: want the other kinds of %[2]q in its place",
+				kind, faultkind.BadDisk)
 		}
 		if kind == "clientcrash" && s.readyMade() { // its clients would blame the service for what they have forgotten
 			return fmt.Errorf("scenarios.Setup.With has %q, but the clients of web.Service can't crash: want a workload of your own", kind)

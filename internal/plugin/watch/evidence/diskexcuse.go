@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A DiskExcuse is a failure of a program that faults of a disk have excused. It may be a bug all the same, which only
@@ -33,7 +34,7 @@ func NewDiskExcuse(what, server, text string, without []string) DiskExcuse {
 
 func (x DiskExcuse) String() string {
 	var kinds []string
-	for _, kind := range x.Without {
+	for _, kind := range faultkind.Abbreviate(x.Without) {
 		kinds = append(kinds, strconv.Quote(kind))
 	}
 	return fmt.Sprintf("whether %s of %s is a bug, since faults of a disk excuse it: %s. It counts with Without: []string{%s}",

@@ -57,3 +57,10 @@ func TestDiskExcuseIsOneShortLineWithoutSecrets(t *testing.T) {
 		t.Errorf("got %q", x.Text)
 	}
 }
+
+func TestDiskExcuseHasOneNameForABadDisk(t *testing.T) {
+	x := NewDiskExcuse("a panic", "a", "zero", []string{"bitrot", "diskfull", "misdirect", "syncfailure", "syncignored", "unreadable"})
+	if !strings.HasSuffix(x.String(), `Without: []string{"baddisk", "diskfull"}`) {
+		t.Errorf("got %s", x)
+	}
+}
