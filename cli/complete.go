@@ -163,7 +163,7 @@ func (a *app) completeSetting(c *cobra.Command, args []string, typed string) ([]
 }
 
 func profileNames([]string) []row {
-	return each(faults.Profiles(), func(p faults.Profile) row { return row{p.ID, p.Summary} })
+	return each(faults.Profiles(), func(p faults.Profile) row { return row{string(p.ID), p.Summary} })
 }
 
 func strategyNames([]string) []row {

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/printer"
@@ -102,7 +103,7 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 	a.printer().Block(t.outputs.lines())
 	fmt.Fprintf(a.out, "\n%s in %s, %s simulated, %s, %s\n", runs(r.report.Runs), printer.Duration(r.report.Wall()),
 		printer.Duration(r.report.Simulated), prose.LargeCount(r.report.Operations, "operation"),
-		prose.LargeCount(r.report.Injected["partition"]+r.report.Injected["ring"], "partition"))
+		prose.LargeCount(r.report.Injected[string(faultkind.Partition)]+r.report.Injected[string(faultkind.Ring)], "partition"))
 	if r.endedByTime() {
 		fmt.Fprintf(a.out, "The time limit of %v has ended the test before %d runs were made. "+
 			"To make all, add --seeds %[2]d.\n", t.length, t.hunt.Seeds)

@@ -85,7 +85,7 @@ func (r *request) mistake(all []*runner.Scenario, in *runner.Scenario) (string, 
 
 // planFile returns the file with the plan of faults, "" if there is none.
 func (r *request) planFile() string {
-	if _, ok := faults.FindProfile(r.faults); ok {
+	if _, ok := faults.FindProfile(faults.ProfileID(r.faults)); ok {
 		return ""
 	}
 	return r.faults

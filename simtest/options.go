@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/runspec"
@@ -60,9 +61,10 @@ const (
 // addOptions adds the options of a test to the settings of the environment. The error names each wrong option.
 func (s *settings) addOptions(o Options, scenario *runner.Scenario) error {
 	err := errors.Join(s.addIgnore(o.Ignore), s.addStrategy(o.Strategy), s.addDepth(o), s.addParameters(o.Parameters, scenario))
-	if faults := o.Parameters["faults"]; faults != "" && namesProfile(o.Strategy) {
+	given := o.Parameters["faults"]
+	if given != "" && namesProfile(o.Strategy) {
 		err = errors.Join(err, fmt.Errorf("%s is %q, which chooses the faults, but %s has faults=%s: want one of them",
-			strategyOption, o.Strategy, parametersOption, faults))
+			strategyOption, o.Strategy, parametersOption, given))
 	}
 	return err
 }
@@ -72,7 +74,8 @@ func namesProfile(strategy string) bool { return strategy == "random" || strateg
 
 // wantFaults reports whether the options ask for faults, whatever the Setup says.
 func (o Options) wantFaults() bool {
-	return namesProfile(o.Strategy) || cmp.Or(o.Parameters["faults"], "calm") != "calm"
+	const calm = string(faults.ProfileCalm)
+	return namesProfile(o.Strategy) || cmp.Or(o.Parameters["faults"], calm) != calm
 }
 
 func (s *settings) addIgnore(patterns []string) (err error) {

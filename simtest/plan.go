@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -25,38 +26,43 @@ import (
 // Nothing carries out an action but the property itself, so a plan has actions only if "action" is among the kinds.
 func Plan(rt *rapid.T, shape faults.Shape, kinds ...string) faults.Plan {
 	stated := faults.Profile{}.Allowance(shape)
-	wantsActions := slices.Contains(kinds, "action")
-	lacksActions := len(kinds) == 0 && len(shape.Actions) > 0
-	chaos, _ := faults.FindProfile("chaos")
-	possible := append(chaos.Kinds(shape), "react", "clientpause", "clientcut")
+	var wanted []faultkind.ID
 	for _, kind := range kinds {
+		wanted = append(wanted, faultkind.ID(kind))
+	}
+	wantsActions := slices.Contains(wanted, faultkind.Action)
+	lacksActions := len(kinds) == 0 && len(shape.Actions) > 0
+	chaos, _ := faults.FindProfile(faults.ProfileChaos)
+	possible := append(chaos.Kinds(shape), faultkind.React, faultkind.ClientPause, faultkind.ClientCut)
+	for _, kind := range wanted {
 		if !slices.Contains(possible, kind) {
-			rt.Fatalf("simtest.Plan: no fault %q is possible for %d servers: want some of %s", kind, shape.Nodes, strings.Join(possible, ", "))
+			rt.Fatalf("simtest.Plan: no fault %q is possible for %d servers: want some of %s",
+				kind, shape.Nodes, strings.Join(faultkind.Names(possible...), ", "))
 		}
 	}
 	switch {
 	case len(kinds) == 0:
-		kinds = possible
-	case len(kinds) == 1 && kinds[0] == "react":
+		wanted = possible
+	case len(kinds) == 1 && wanted[0] == faultkind.React:
 		rt.Fatalf(`simtest.Plan: "react" strikes only with the other kinds: want some too, such as "partition" and "crash"`)
-	case slices.Contains(kinds, "react"):
+	case slices.Contains(wanted, faultkind.React):
 		shape.Without = slices.Concat(shape.Without, faults.KindsExcept(kinds...))
-	case slices.Contains(kinds, "clientpause") || slices.Contains(kinds, "clientcut"):
+	case slices.Contains(wanted, faultkind.ClientPause) || slices.Contains(wanted, faultkind.ClientCut):
 		rt.Fatalf(`simtest.Plan: only "react" pauses or cuts off clients: want it among the kinds`)
 	default:
-		shape.Without = append(slices.Clip(shape.Without), "react")
+		shape.Without = append(slices.Clip(shape.Without), string(faultkind.React))
 	}
 	drawn := rapid.Custom(func(rt *rapid.T) printedPlan {
 		// Most bugs need a series of faults that fit together, which independent entries hardly ever are. So one seed
 		// gives the whole plan, and rapid only decides what is left of each entry.
 		plan := faults.Plan{}
-		for _, entry := range partOf(rt, mixedPlan(planSeed(rt), shape, kinds)) {
+		for _, entry := range partOf(rt, mixedPlan(planSeed(rt), shape, wanted)) {
 			if left, ok := leftOf(rt, entry); ok {
 				plan = append(plan, left)
 			}
 		}
 		if !wantsActions { // only now, since each entry has its draws in the files of saved failures
-			plan = slices.DeleteFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == "action" })
+			plan = slices.DeleteFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == faultkind.Action })
 		}
 		plan.Sort()
 		return printedPlan{expectedPart(faults.Limit(plan, shape), stated)}
@@ -95,9 +101,9 @@ func planSeed(rt *rapid.T) (seed choice.Seed) {
 }
 
 // mixedPlan returns the first plan with faults that the profile "mix" draws from a seed on, or none if that takes long.
-func mixedPlan(seed choice.Seed, shape faults.Shape, kinds []string) faults.Plan {
+func mixedPlan(seed choice.Seed, shape faults.Shape, kinds []faultkind.ID) faults.Plan {
 	const tries = 20
-	mix, _ := faults.FindProfile("mix")
+	mix, _ := faults.FindProfile(faults.ProfileMix)
 	unwanted := func(e faults.Entry) bool { return !slices.Contains(kinds, faults.KindOf(e.Fault)) }
 	for i := range choice.Seed(tries) {
 		plan := slices.DeleteFunc(mix.Draw(seed+i, shape), unwanted)

@@ -16,7 +16,7 @@ func TestPlanReactsOnlyWithTheKindsThatItIsGiven(t *testing.T) {
 		for _, plan := range plansOf(100, shape, kinds...) {
 			for _, e := range plan {
 				if f, ok := e.Fault.(faults.React); ok {
-					seen[f.Then] = true
+					seen[string(f.Then)] = true
 				}
 			}
 		}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/sim"
 )
@@ -157,20 +158,20 @@ func (a *api) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	status, _ := strconv.Atoi(f.how) // 0 if the failure is no status
 	switch {
 	case f.how == "slow":
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("lets %s wait for %v", request, delay))
+		world.NoteEffect(int(a.id), faultkind.API, fmt.Sprintf("lets %s wait for %v", request, delay))
 		a.serveLate(w, r, delay)
 	case f.how == "unanswered":
 		r = receive(r)
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but does not answer", request))
+		world.NoteEffect(int(a.id), faultkind.API, fmt.Sprintf("carries out %s, but does not answer", request))
 		lost := &lostResponse{client: w, request: r, delay: delay}
 		lost.serve(a.handler)
 	case f.handled:
 		r = receive(r)
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("carries out %s, but answers with %d", request, status))
+		world.NoteEffect(int(a.id), faultkind.API, fmt.Sprintf("carries out %s, but answers with %d", request, status))
 		lost := &lostResponse{client: w, request: r, replacement: status}
 		lost.serve(a.handler)
 	default:
-		world.NoteEffect(int(a.id), "api", fmt.Sprintf("answers %s with %d", request, status))
+		world.NoteEffect(int(a.id), faultkind.API, fmt.Sprintf("answers %s with %d", request, status))
 		refuse(w, r, status)
 	}
 }

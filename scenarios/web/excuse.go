@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -26,9 +27,9 @@ func (l *workload) allEndings() (all []ending) {
 	w := l.world
 	for _, id := range w.Servers() {
 		for _, e := range life.Of(w.World, id).Endings() {
-			gaveUp := e.How == "exit" && e.Err != nil
+			gaveUp := e.How == life.ByExit && e.Err != nil
 			if gaveUp { // it has had no more time than after a kill
-				e.How = "kill"
+				e.How = life.ByKill
 			}
 			hung := w.GraceSpent(id, e) >= gracePeriod && !surroundings.Of(w.World).Driver.HasInjected(delays...)
 			all = append(all, ending{e, hung, gaveUp})
@@ -40,12 +41,12 @@ func (l *workload) allEndings() (all []ending) {
 // endingsBetween returns the ways in which servers have ended in a period.
 func (l *workload) endingsBetween(from, to time.Duration) (ways []string) {
 	for _, e := range l.allEndings() {
-		if e.At < from || e.At > to || e.How == "exit" { // such as that of a job, which is not started again
+		if e.At < from || e.At > to || e.How == life.ByExit { // such as that of a job, which is not started again
 			continue
 		}
 		ways = append(ways, e.How)
 		if e.hung {
-			ways = append(ways, "stop")
+			ways = append(ways, life.ByStop)
 		}
 	}
 	return ways
@@ -54,12 +55,12 @@ func (l *workload) endingsBetween(from, to time.Duration) (ways []string) {
 // noteEndings tells the judge whether the run could have tested the promise.
 func (s *session) noteEndings() {
 	w, c := s.world, s.client
-	if !c.MayDraw(s.Survives) {
+	if !c.MayDraw(faultkind.ID(s.Survives)) {
 		return
 	}
 	s.count("", evidence.MayEnd)
 	for _, id := range c.Unreliable() {
-		if s.Survives == "stop" && versions.Count(w.World, id) == 0 && w.Database(int(id)) == nil {
+		if s.Survives == life.ByStop && versions.Count(w.World, id) == 0 && w.Database(int(id)) == nil {
 			w.Examined.Omit("stops of " + w.Name(id) + ", since only servers that World.MachineWith or World.Program has added get SIGTERM")
 		}
 	}
@@ -77,7 +78,7 @@ func (l *workload) mayBeForgotten(r *record) bool {
 
 // excuses reports whether the way in which a server has ended allows the loss of a change.
 func (l *workload) excuses(e ending, c change) bool {
-	if e.At < c.began || e.How == "stop" || e.How == "exit" {
+	if e.At < c.began || e.How == life.ByStop || e.How == life.ByExit {
 		return false
 	}
 	tooSoon := l.SavesWithin > 0 && e.At < c.ended+l.SavesWithin
@@ -87,7 +88,7 @@ func (l *workload) excuses(e ending, c change) bool {
 // tooBad reports whether an ending is worse than the service promises to survive. One that the service has brought
 // on itself never is.
 func (l *workload) tooBad(e ending) bool {
-	if e.hung || e.gaveUp || e.How == "crash" && l.disksAreSabotaged() {
+	if e.hung || e.gaveUp || e.How == life.ByCrash && l.disksAreSabotaged() {
 		return false
 	}
 	return slices.Index(endings, e.How) > slices.Index(endings, l.Survives)

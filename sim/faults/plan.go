@@ -32,7 +32,7 @@ func Kinds() []Kind { return faults.Kinds() }
 func KindsExcept(ids ...string) []string { return faults.KindsExcept(ids...) }
 
 // KindOf returns the ID of a fault's kind.
-func KindOf(f Fault) string { return faults.KindOf(f) }
+func KindOf(f Fault) string { return string(faults.KindOf(f)) }
 
 // ReadPlan reads a plan from JSON, an array of entries:
 //

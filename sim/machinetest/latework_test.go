@@ -224,7 +224,7 @@ func TestOnlyOneFaultOutlastsTheSpan(t *testing.T) {
 		}
 		mustReplay(t, s, r)
 		for _, e := range r.Plan {
-			isCondition := slices.Contains([]string{"powerloss", "longvalues"}, faults.KindOf(e.Fault))
+			isCondition := slices.Contains([]string{"powerloss", "longvalues"}, string(faults.KindOf(e.Fault)))
 			switch end := e.At + e.For; {
 			case isWaiting(e), isCondition:
 			case e.For == 0 || end > 5*time.Second:

@@ -36,7 +36,7 @@ func inStyle(style, seed uint64) runner.Config {
 }
 
 func hasKind(plan faults.Plan, kind string) bool {
-	return slices.ContainsFunc(plan, func(e faults.Entry) bool { return faults.KindOf(e.Fault) == kind })
+	return slices.ContainsFunc(plan, func(e faults.Entry) bool { return string(faults.KindOf(e.Fault)) == kind })
 }
 
 func mustReplay(t *testing.T, s *runner.Scenario, r *runner.Result) {

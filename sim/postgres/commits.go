@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/realcode/pgserver"
 )
@@ -59,7 +60,7 @@ func (n *node) committed(s *session, writes pgserver.Writes) {
 func (n *node) lose(s *session, f *commitLoss, when string) {
 	f.hit()
 	if s.transcript != nil {
-		n.world.NoteEffect(int(n.id), "dbcommit", fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
+		n.world.NoteEffect(int(n.id), faultkind.DBCommit, fmt.Sprintf("loses its connection to %s just %s", n.nameOf(s), when))
 	}
 	s.abort()
 }

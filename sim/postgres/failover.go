@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/realcode/pgserver"
 	"seedbed.example/internal/realcode/pgwire"
@@ -40,7 +41,7 @@ func (d hosted) FailOver(silent bool, hit func()) (end func()) {
 
 // noteFailover adds a step of a failover to the trace, and lets the node act on it.
 func (d *Database) noteFailover(text string) {
-	d.world.NoteEffect(int(d.id), "failover", text)
+	d.world.NoteEffect(int(d.id), faultkind.Failover, text)
 	if d.node != nil {
 		d.node.soon()
 	}

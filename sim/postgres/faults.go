@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim/choice"
 )
 
@@ -82,7 +83,7 @@ func (n *node) full(s *session, open int) bool {
 	i := slices.IndexFunc(n.faults.limits, func(l *limit) bool { return open >= l.most })
 	if i >= 0 {
 		n.faults.limits[i].hit()
-		n.world.NoteEffect(int(n.id), "dbfull", "has too many clients, and refuses "+n.world.Name(s.peer))
+		n.world.NoteEffect(int(n.id), faultkind.DBFull, "has too many clients, and refuses "+n.world.Name(s.peer))
 	}
 	return i >= 0
 }

@@ -1,6 +1,9 @@
 package engine
 
-import "seedbed.example/sim/choice"
+import (
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/sim/choice"
+)
 
 // alternatives are the unusual paths that the code of nodes offers.
 type alternatives struct {
@@ -72,7 +75,7 @@ func (a *Actor) Takes(alternative string) bool {
 		return false
 	}
 	if w.trace != nil {
-		w.Record(a.LocalNow(), FaultEvent, w.current.cause, a.id, 0, "buggify", alternative)
+		w.Record(a.LocalNow(), FaultEvent, w.current.cause, a.id, 0, string(faultkind.Buggify), alternative)
 	}
 	return true
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 	"time"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // boot queues the start of an actor. If the actor crashed within a handler, it
@@ -261,7 +263,7 @@ const (
 func (a *Actor) stopped(event uint64, next Stopping) {
 	a.HaltReason = nil
 	if t := a.world.trace; t != nil {
-		t.Events[event-1].Name = "stop"
+		t.Events[event-1].Name = string(faultkind.Stop)
 	}
 	if next == StartsAgain {
 		a.world.boot(a)

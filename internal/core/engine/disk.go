@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -88,7 +89,7 @@ func (a *Actor) traceDisk(o simdisk.Operation) {
 		detail += ": " + o.Err.Error()
 	}
 	w := a.world
-	event := w.Record(a.LocalNow(), DiskEvent, w.current.cause, a.id, 0, o.Op, detail)
+	event := w.Record(a.LocalNow(), DiskEvent, w.current.cause, a.id, 0, string(o.Op), detail)
 	w.Tell(Event{Kind: DiskUsed, Actor: a, ID: event, Value: &o})
 }
 
@@ -114,7 +115,7 @@ type watchedFile struct {
 // onDisk makes an operation on the disk as a [Operation]. A crash after it waits until the next operation, or
 // the end of the handler. No other node can tell the difference, and the code may be about to tell the test what it
 // has written.
-func (a *Actor) onDisk(operation string, reach Reach, do func()) {
+func (a *Actor) onDisk(operation opkind.ID, reach Reach, do func()) {
 	a.Enter()
 	a.CrashIfDue()
 	a.world.current.operation.reach = reach
@@ -137,48 +138,48 @@ func (d watchedDisk) watch(f storage.File, err error) (storage.File, error) {
 func (d watchedDisk) Open(name string) (storage.File, error) { return d.watch(d.Disk.Open(name)) }
 
 func (d watchedDisk) Create(name string) (f storage.File, err error) {
-	d.a.onDisk("create", oneSector, func() { f, err = d.Disk.Create(name) })
+	d.a.onDisk(opkind.Create, oneSector, func() { f, err = d.Disk.Create(name) })
 	return d.watch(f, err)
 }
 
 func (d watchedDisk) Rename(from, to string) (err error) {
-	d.a.onDisk("rename", oneSector, func() { err = d.Disk.Rename(from, to) })
+	d.a.onDisk(opkind.Rename, oneSector, func() { err = d.Disk.Rename(from, to) })
 	return err
 }
 
 func (d watchedDisk) Remove(name string) (err error) {
-	d.a.onDisk("remove", oneSector, func() { err = d.Disk.Remove(name) })
+	d.a.onDisk(opkind.Remove, oneSector, func() { err = d.Disk.Remove(name) })
 	return err
 }
 
 func (d watchedDisk) SyncDir() (err error) {
-	d.a.onDisk("sync", oneSector, func() { err = d.Disk.SyncDir() })
+	d.a.onDisk(opkind.Sync, oneSector, func() { err = d.Disk.SyncDir() })
 	return err
 }
 
 func (f watchedFile) Write(p []byte) (n int, err error) {
 	end, _ := f.File.Size() // if that fails, so does the write
-	f.a.onDisk("write", ReachOf(end, int64(len(p))), func() { n, err = f.File.Write(p) })
+	f.a.onDisk(opkind.Write, ReachOf(end, int64(len(p))), func() { n, err = f.File.Write(p) })
 	return n, err
 }
 
 func (f watchedFile) WriteAt(p []byte, offset int64) (n int, err error) {
-	f.a.onDisk("write", ReachOf(offset, int64(len(p))), func() { n, err = f.File.WriteAt(p, offset) })
+	f.a.onDisk(opkind.Write, ReachOf(offset, int64(len(p))), func() { n, err = f.File.WriteAt(p, offset) })
 	return n, err
 }
 
 func (f watchedFile) ReadAt(p []byte, offset int64) (n int, err error) {
-	f.a.onDisk("read", oneSector, func() { n, err = f.File.ReadAt(p, offset) })
+	f.a.onDisk(opkind.Read, oneSector, func() { n, err = f.File.ReadAt(p, offset) })
 	return n, err
 }
 
 func (f watchedFile) Truncate(size int64) (err error) {
-	f.a.onDisk("truncate", oneSector, func() { err = f.File.Truncate(size) })
+	f.a.onDisk(opkind.Truncate, oneSector, func() { err = f.File.Truncate(size) })
 	return err
 }
 
 func (f watchedFile) Sync() (err error) {
-	f.a.onDisk("sync", oneSector, func() { err = f.File.Sync() })
+	f.a.onDisk(opkind.Sync, oneSector, func() { err = f.File.Sync() })
 	return err
 }
 

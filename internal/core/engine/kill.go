@@ -2,10 +2,12 @@ package engine
 
 import (
 	"time"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // killEvent is recorded as a [HaltEvent] with this name.
-const killEvent TraceEventKind = "kill"
+const killEvent = TraceEventKind(faultkind.Kill)
 
 // Kill ends the process of a server or client at once, as kill -9 does. It is down until [World.Restart]. Unlike
 // [World.Crash], it leaves the page cache: the next process reads all that this one has written, but a later crash can

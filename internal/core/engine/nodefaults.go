@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // Pause pauses a server or client, as a long garbage collection does. Virtual
@@ -13,7 +14,7 @@ import (
 func (w *World) Pause(id NodeID) {
 	if a := w.Actor(id); a.Up && !a.Paused && !a.Suspended {
 		a.Paused, a.Suspended = !a.IsMachine(), a.IsMachine()
-		w.noteNodeFault(a, "pause")
+		w.noteNodeFault(a, string(faultkind.Pause))
 	}
 }
 
@@ -36,7 +37,7 @@ func (w *World) Resume(id NodeID) {
 func (w *World) Slow(id NodeID, perEvent time.Duration) {
 	a := w.Actor(id)
 	a.perEvent = min(perEvent, MaxTime)
-	w.noteNodeFault(a, "slow")
+	w.noteNodeFault(a, string(faultkind.Slow))
 }
 
 // AdjustClock calls f to change a node's clock, and reschedules the node's

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/callstack"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 )
 
@@ -15,14 +16,7 @@ type Operation struct {
 	Node int
 	Now  time.Duration
 
-	// Op is one of these:
-	//
-	//   - "create", "write", "truncate", "sync", "rename", "remove" or "read", on its disk
-	//   - "point", a call of sim.Env.Point
-	//   - "message", which it sends, and "incoming", a message that a client sends to it
-	//   - on a machine, "send" or "receive" on a TCP connection, "request", which a client sends to it on one, and
-	//     "datagram", which it sends
-	Op string
+	Op opkind.ID
 
 	// Name is the type of a message or the name of a point. Other operations have none.
 	Name string
@@ -82,7 +76,7 @@ func (o *operation) bind() {
 }
 
 // passNamed announces a message or a point.
-func (a *Actor) passNamed(server *Actor, operation, name, kind string, peer NodeID) *Operation {
+func (a *Actor) passNamed(server *Actor, operation opkind.ID, name, kind string, peer NodeID) *Operation {
 	if !a.announces(server) {
 		return nil
 	}
@@ -156,9 +150,9 @@ func (a *Actor) passMessage(receiver *Actor, m Message, kind *Kind) *Operation {
 	case receiver == a || IsKernelPacket(m):
 		return nil
 	case a.Client != 0:
-		return a.passNamed(receiver, "incoming", kind.Name, kind.Full, a.id)
+		return a.passNamed(receiver, opkind.Incoming, kind.Name, kind.Full, a.id)
 	default:
-		return a.passNamed(a, "message", kind.Name, kind.Full, receiver.id)
+		return a.passNamed(a, opkind.Message, kind.Name, kind.Full, receiver.id)
 	}
 }
 
@@ -190,7 +184,7 @@ func (a *Actor) Point(name string) {
 	}
 	a.CrashIfDue()
 	if w.Wants(Operating) {
-		a.Passed(a.passNamed(a, "point", name, name, 0))
+		a.Passed(a.passNamed(a, opkind.Point, name, name, 0))
 	}
 }
 

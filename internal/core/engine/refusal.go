@@ -4,6 +4,7 @@ import (
 	"errors"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simnet"
 )
 
@@ -27,7 +28,7 @@ func (p *Process) awaitRefusal(server *Actor, timeout time.Duration) error {
 	a.Enter()
 	a.CrashIfDue()
 	if a.world.trace != nil {
-		a.NoteEffect("refuse", "calls "+server.Name+", which is down")
+		a.NoteEffect(faultkind.Refuse, "calls "+server.Name+", which is down")
 	}
 	roundTrip, answered := a.roundTrip(server)
 	if !answered || roundTrip >= timeout {

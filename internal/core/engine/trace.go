@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A Trace is a record of all events of a run.
@@ -190,8 +192,8 @@ func (e TraceEvent) String() string {
 
 // NoteEffect adds to the trace what a fault of some kind does to the actor now. Text continues a sentence that begins
 // with the actor's name.
-func (a *Actor) NoteEffect(kind, text string) uint64 {
-	return a.world.Record(a.LocalNow(), FaultEvent, a.world.current.cause, a.id, 0, kind, text)
+func (a *Actor) NoteEffect(kind faultkind.ID, text string) uint64 {
+	return a.world.Record(a.LocalNow(), FaultEvent, a.world.current.cause, a.id, 0, string(kind), text)
 }
 
 // Note adds a note about another node to the trace, and returns its ID.
@@ -201,6 +203,6 @@ func (w *World) Note(node, peer int, name, text string) uint64 {
 }
 
 // NoteEffect adds what a fault does to a node. Text continues a sentence that begins with the node's name.
-func (w *World) NoteEffect(node int, kind, text string) {
+func (w *World) NoteEffect(node int, kind faultkind.ID, text string) {
 	w.Actor(NodeID(node)).NoteEffect(kind, text)
 }

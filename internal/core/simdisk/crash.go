@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -150,23 +151,23 @@ func (c *fileCrash) apply() {
 	}
 	s, damaged := c.subject(), len(c.stale) > 0
 	if damaged {
-		c.disk.report("lose", s.name, len(c.stale)*pageSize, nil)
+		c.disk.report(opkind.Lose, s.name, len(c.stale)*pageSize, nil)
 	}
 	for i := range c.pending {
 		w := &c.pending[i]
 		switch result := c.replay(&m, i, written[i]); {
 		case result == torn || result == kept && !w.truncate && c.fates[i].result == torn:
-			c.reportDamage("tear", &m, i, written[i])
+			c.reportDamage(opkind.Tear, &m, i, written[i])
 			damaged = true
 		case result == gone:
-			c.reportDamage("lose", &m, i, written[i])
+			c.reportDamage(opkind.Lose, &m, i, written[i])
 			damaged = true
 		}
 	}
 	c.data.cut(m.size)
 	c.size, c.filled = m.size, m.filled
 	if damaged {
-		c.disk.report("left", s.name, c.size, nil)
+		c.disk.report(opkind.Left, s.name, c.size, nil)
 	}
 	c.pending, c.old, c.removed, c.stale, c.unreadable, c.failed = nil, nil, nil, nil, nil, false
 	c.suspect = nil
@@ -175,18 +176,18 @@ func (c *fileCrash) apply() {
 }
 
 // reportDamage reports the i-th pending write, which is lost or torn, after its replay.
-func (c *fileCrash) reportDamage(op string, m *image, i int, data []byte) {
+func (c *fileCrash) reportDamage(op opkind.ID, m *image, i int, data []byte) {
 	if c.disk.observe == nil {
 		return
 	}
 	w := &c.pending[i]
 	o := Operation{Op: op, File: c.subject().name, Bytes: w.length, Offset: w.offset}
 	if w.truncate {
-		o.Undone = "truncate"
+		o.Undone = opkind.Truncate
 	} else {
 		o.Data = data[:min(len(data), MaxData)]
 	}
-	if op == "tear" {
+	if op == opkind.Tear {
 		o.Left, o.Zeros = c.remainsOf(m, i)
 	}
 	c.disk.observe(o)

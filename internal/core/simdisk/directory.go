@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -72,14 +73,14 @@ func (n *Inode) Link(name string, node *Inode) error {
 		err = storage.ErrNotExist
 	case n.entries[name] != nil:
 		err = ErrExist
-	case d.fails(s, "metadata"):
+	case d.fails(s, opkind.Metadata):
 		err = storage.ErrIO
 	case !d.fits(node):
 		err = storage.ErrFull
 	default:
 		d.change(nameChange{to: place{n, name}, node: node})
 	}
-	d.report("create", s.name, 0, err)
+	d.report(opkind.Create, s.name, 0, err)
 	return err
 }
 
@@ -96,12 +97,12 @@ func (n *Inode) Remove(name string) error {
 		err = storage.ErrNotExist
 	case len(node.entries) > 0:
 		err = ErrNotEmpty
-	case d.fails(n.subject(), "metadata"):
+	case d.fails(n.subject(), opkind.Metadata):
 		err = storage.ErrIO
 	default:
 		d.change(nameChange{from: place{n, name}, node: node})
 	}
-	d.reportDestruction(Operation{Op: "remove", File: n.prefix() + name, Err: err}, lost)
+	d.reportDestruction(Operation{Op: opkind.Remove, File: n.prefix() + name, Err: err}, lost)
 	return err
 }
 
@@ -121,7 +122,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 		err = storage.ErrNotExist
 	case replaced != nil && len(replaced.entries) > 0:
 		err = ErrNotEmpty
-	case d.fails(n.subject(), "metadata"):
+	case d.fails(n.subject(), opkind.Metadata):
 		err = storage.ErrIO
 	default:
 		d.change(nameChange{from: place{n, from}, to: place{directory, to}, node: node, replaced: replaced})
@@ -130,7 +131,7 @@ func (n *Inode) Rename(from string, directory *Inode, to string) error {
 		}
 	}
 	if d.observe != nil {
-		d.reportDestruction(Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Err: err}, lost)
+		d.reportDestruction(Operation{Op: opkind.Rename, File: n.prefix() + from, To: directory.prefix() + to, Err: err}, lost)
 	}
 	return err
 }
@@ -145,13 +146,13 @@ func (n *Inode) Exchange(from string, directory *Inode, to string) error {
 	switch {
 	case node == nil || other == nil:
 		err = storage.ErrNotExist
-	case d.fails(n.subject(), "metadata"):
+	case d.fails(n.subject(), opkind.Metadata):
 		err = storage.ErrIO
 	default:
 		d.change(nameChange{from: place{n, from}, to: place{directory, to}, node: node, exchanged: other})
 	}
 	if d.observe != nil {
-		d.observe(Operation{Op: "rename", File: n.prefix() + from, To: directory.prefix() + to, Exchanged: true, Err: err})
+		d.observe(Operation{Op: opkind.Rename, File: n.prefix() + from, To: directory.prefix() + to, Exchanged: true, Err: err})
 	}
 	return err
 }

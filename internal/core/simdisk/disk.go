@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"time"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
 )
@@ -22,9 +23,9 @@ type Disk struct {
 	host       Host
 	conditions storage.Conditions
 	observe    func(Operation)
-	observed   []byte               // the buffer for its data
-	onFailure  func(class string)   // see OnFailure
-	clock      func() time.Duration // may be nil
+	observed   []byte                // the buffer for its data
+	onFailure  func(class opkind.ID) // see OnFailure
+	clock      func() time.Duration  // may be nil
 
 	root   *Inode
 	inodes uint64 // number of inodes so far
@@ -80,7 +81,7 @@ func (d *Disk) SetConditions(c storage.Conditions) {
 func (d *Disk) Observe(f func(op, file string, bytes int, err error)) {
 	d.observe = nil
 	if f != nil {
-		d.observe = func(o Operation) { f(o.Op, o.Subject(), o.Bytes, o.Err) }
+		d.observe = func(o Operation) { f(string(o.Op), o.Subject(), o.Bytes, o.Err) }
 	}
 }
 
@@ -137,7 +138,7 @@ func (d *Disk) spend(s *subject, l storage.Latency) {
 	d.host.Spend(took)
 }
 
-func (d *Disk) report(op, file string, bytes int, err error) {
+func (d *Disk) report(op opkind.ID, file string, bytes int, err error) {
 	if d.observe != nil {
 		d.observe(Operation{Op: op, File: file, Bytes: bytes, Err: err})
 	}
@@ -156,7 +157,7 @@ func (d *Disk) reportDestruction(o Operation, destroyed int) {
 
 // reportData reports a read or a write that has succeeded. The observer gets a copy of the data, since the buffers of
 // all callers would otherwise escape to the heap.
-func (d *Disk) reportData(op, file string, offset int, data []byte, overwritten int) {
+func (d *Disk) reportData(op opkind.ID, file string, offset int, data []byte, overwritten int) {
 	if d.observe != nil {
 		d.observed = append(d.observed[:0], data[:min(len(data), MaxData)]...)
 		d.observe(Operation{Op: op, File: file, Bytes: len(data), Offset: offset, Data: d.observed, Destroyed: overwritten})
@@ -171,7 +172,7 @@ func (d *Disk) Create(name string) (storage.File, error) {
 	var err error
 	emptied := 0
 	switch {
-	case d.fails(s, "metadata"):
+	case d.fails(s, opkind.Metadata):
 		err = storage.ErrIO
 	case node != nil:
 		emptied = node.size
@@ -183,7 +184,7 @@ func (d *Disk) Create(name string) (storage.File, error) {
 		node.portable = true
 		d.change(nameChange{to: place{d.root, name}, node: node})
 	}
-	d.reportDestruction(Operation{Op: "create", File: name, Err: err}, emptied)
+	d.reportDestruction(Operation{Op: opkind.Create, File: name, Err: err}, emptied)
 	if err != nil {
 		return nil, err
 	}
@@ -195,10 +196,10 @@ func (d *Disk) Open(name string) (storage.File, error) {
 	d.opened = true
 	node := d.root.entries[name]
 	if node == nil {
-		d.report("open", name, 0, storage.ErrNotExist)
+		d.report(opkind.Open, name, 0, storage.ErrNotExist)
 		return nil, storage.ErrNotExist
 	}
-	d.report("open", name, 0, nil)
+	d.report(opkind.Open, name, 0, nil)
 	return d.handle(node, d.subject(name)), nil
 }
 

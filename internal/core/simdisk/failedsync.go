@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -226,7 +227,7 @@ func (n *Inode) evict(from, to int, advised bool) {
 	}
 	if evicted > 0 {
 		n.data.cut(n.size)
-		n.disk.report("evict", s.name, evicted, nil)
+		n.disk.report(opkind.Evict, s.name, evicted, nil)
 	}
 }
 

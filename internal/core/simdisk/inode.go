@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -155,16 +156,16 @@ type meter interface{ CountWrite(bytes int) }
 func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 	d.spend(s, d.conditions.ReadLatency)
 	if offset >= int64(n.size) {
-		d.report("read", s.name, 0, io.EOF)
+		d.report(opkind.Read, s.name, 0, io.EOF)
 		return 0, io.EOF
 	}
 	end := min(int(offset)+len(p), n.size)
 	if !n.pinned {
 		d.accessed = true
 		n.mayEvict(s, int(offset), end)
-		if d.fails(s, "read") || !n.readable(s, int(offset), end) ||
+		if d.fails(s, opkind.Read) || !n.readable(s, int(offset), end) ||
 			n.failed && slices.ContainsFunc(n.unreadable, blocksOf(int(offset), end).overlaps) {
-			d.report("read", s.name, 0, storage.ErrIO)
+			d.report(opkind.Read, s.name, 0, storage.ErrIO)
 			return 0, storage.ErrIO
 		}
 		n.rot(s, int(offset), end)
@@ -173,7 +174,7 @@ func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
 	wanted := len(p)
 	p = p[:end-int(offset)]
 	n.load(p, int(offset))
-	d.reportData("read", s.name, int(offset), p, 0)
+	d.reportData(opkind.Read, s.name, int(offset), p, 0)
 	if len(p) < wanted {
 		return len(p), io.EOF
 	}
@@ -191,8 +192,8 @@ func (d *Disk) write(n *Inode, s *subject, p []byte, offset int64) (written int,
 	if offset < 0 {
 		from = n.size
 	}
-	if d.fails(s, "write") {
-		d.report("write", s.name, len(p), storage.ErrIO)
+	if d.fails(s, opkind.Write) {
+		d.report(opkind.Write, s.name, len(p), storage.ErrIO)
 		return 0, int64(from), storage.ErrIO
 	}
 	to := n.writable(from, from+len(p))
@@ -200,12 +201,12 @@ func (d *Disk) write(n *Inode, s *subject, p []byte, offset int64) (written int,
 		n.mayEvict(s, from, to)
 		overwritten := n.overwrittenBy(p[:to-from], from)
 		n.write(p[:to-from], from)
-		d.reportData("write", s.name, from, p[:to-from], overwritten)
+		d.reportData(opkind.Write, s.name, from, p[:to-from], overwritten)
 	}
 	if rest := from + len(p) - to; rest > 0 {
 		err = storage.ErrFull
 		d.damaged = d.damaged || to > from
-		d.report("write", s.name, rest, err)
+		d.report(opkind.Write, s.name, rest, err)
 	}
 	return to - from, int64(to), err
 }
@@ -239,7 +240,7 @@ func (d *Disk) truncate(n *Inode, s *subject, size int64) (err error) {
 	cutOff := max(n.size-int(size), 0)
 	reserves := n.portable && size > int64(n.size) // a File has no other way to do that
 	switch {
-	case d.fails(s, "metadata"):
+	case d.fails(s, opkind.Metadata):
 		err = storage.ErrIO
 	case reserves && (d.conditions.Full || n.room(n.size, int(size)) < int(size)):
 		err = storage.ErrFull
@@ -249,20 +250,20 @@ func (d *Disk) truncate(n *Inode, s *subject, size int64) (err error) {
 		}
 		n.truncate(int(size))
 	}
-	d.reportDestruction(Operation{Op: "truncate", File: s.name, Bytes: int(size), Err: err}, cutOff)
+	d.reportDestruction(Operation{Op: opkind.Truncate, File: s.name, Bytes: int(size), Err: err}, cutOff)
 	return err
 }
 
 // fails reports whether an operation of a class fails without any effect: see [Disk.OnFailure].
-func (d *Disk) fails(s *subject, class string) bool {
+func (d *Disk) fails(s *subject, class opkind.ID) bool {
 	rate := d.conditions.MetadataFailure
 	switch class {
-	case "read":
+	case opkind.Read:
 		rate = d.conditions.ReadFailure
-	case "write":
+	case opkind.Write:
 		rate = d.conditions.WriteFailure
 	}
-	if rate <= 0 || !s.rare("disk "+class+" failure").Occurs(rate) {
+	if rate <= 0 || !s.rare("disk "+string(class)+" failure").Occurs(rate) {
 		return false
 	}
 	if d.onFailure != nil {

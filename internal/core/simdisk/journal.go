@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -33,11 +34,11 @@ func (c *nameChange) undoing() Operation {
 	path := func(p place) string { return p.directory.prefix() + p.name }
 	switch {
 	case c.from.directory == nil:
-		return Operation{Op: "undo", Undone: "create", File: path(c.to)}
+		return Operation{Op: opkind.Undo, Undone: opkind.Create, File: path(c.to)}
 	case c.to.directory == nil:
-		return Operation{Op: "undo", Undone: "remove", File: path(c.from)}
+		return Operation{Op: opkind.Undo, Undone: opkind.Remove, File: path(c.from)}
 	}
-	return Operation{Op: "undo", Undone: "rename", File: path(c.from), To: path(c.to)}
+	return Operation{Op: opkind.Undo, Undone: opkind.Rename, File: path(c.from), To: path(c.to)}
 }
 
 // nodes returns the files whose names change, nil if there are fewer.

@@ -1,5 +1,7 @@
 package simdisk
 
+import "seedbed.example/internal/core/opkind"
+
 // BlockSize is the size in bytes of a block of the file system, and of a page of the page cache.
 const BlockSize = 4096
 
@@ -8,7 +10,7 @@ type Space struct{ Blocks, Inodes int64 }
 
 // An Operation is something that a disk has done, or that a fault or a crash has done to it.
 type Operation struct {
-	Op    string // as [Disk.Observe] names it
+	Op    opkind.ID
 	File  string // a path; that of a directory ends with a slash, and the root is [Root]
 	Bytes int    // that it has read, written, lost or torn; for "truncate" and "left", the size of the file
 	Err   error
@@ -16,9 +18,9 @@ type Operation struct {
 	Offset int    // of a read or a write, also a lost or torn one
 	Data   []byte // of the same
 
-	To        string // the new name of a rename, also an undone one
-	Exchanged bool   // the file that had this name has got the old one
-	Undone    string // what a crash has taken back: for "undo" it is "create", "remove" or "rename", for "lose" "truncate" or ""
+	To        string    // the new name of a rename, also an undone one
+	Exchanged bool      // the file that had this name has got the old one
+	Undone    opkind.ID // what a crash has taken back: for "undo" it is "create", "remove" or "rename", for "lose" "truncate" or ""
 
 	Destroyed int // bytes of data that a call has cut off, removed, replaced or overwritten with others
 
@@ -45,8 +47,8 @@ func (o *Operation) Subject() string {
 	if o.Exchanged {
 		text += " and back"
 	}
-	if o.Op == "undo" {
-		text = o.Undone + " " + text
+	if o.Op == opkind.Undo {
+		text = string(o.Undone) + " " + text
 	}
 	return text
 }

@@ -3,6 +3,7 @@ package simdisk
 import (
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -43,7 +44,7 @@ func (n *Inode) rotOneBit(s *subject, from, to int) {
 	bit := s.rare("disk rotten bit").N(uint64(to-from) * 8)
 	n.flip(from+int(bit/8), 1<<(bit%8))
 	n.disk.corrupt = true
-	n.disk.report("rot", s.name, 1, nil)
+	n.disk.report(opkind.Rot, s.name, 1, nil)
 }
 
 // flip flips bits of a byte.
@@ -132,7 +133,7 @@ func (n *Inode) misplace(s *subject, i, first, last int) {
 	}
 	n.misplaced = append(n.misplaced, misplacedSector{sector, n.sectorBefore(i, sector)}, misplacedSector{victim, n.sector(sector)})
 	n.disk.corrupt = true
-	n.disk.report("misdirect", s.name, storage.SectorSize, nil)
+	n.disk.report(opkind.Misdirect, s.name, storage.SectorSize, nil)
 }
 
 // sector returns the contents of a sector, filled with zeros if the file ends in

@@ -3,6 +3,7 @@ package simdisk
 import (
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -156,7 +157,7 @@ func (n *Inode) Allocate(start, stop int64, grow bool) error {
 		d.spend(s, d.conditions.WriteLatency)
 	}
 	var err error
-	if d.fails(s, "metadata") {
+	if d.fails(s, opkind.Metadata) {
 		err = storage.ErrIO
 	} else {
 		missing := !n.taken.covers(blocksOf(from, to))
@@ -174,7 +175,7 @@ func (n *Inode) Allocate(start, stop int64, grow bool) error {
 		}
 	}
 	if grows || err != nil {
-		d.report("truncate", s.name, to, err)
+		d.report(opkind.Truncate, s.name, to, err)
 	}
 	return err
 }
@@ -193,8 +194,8 @@ func (n *Inode) Punch(start, stop int64, keep bool) error {
 	from, to := bounded(start), bounded(stop)
 	d, s := n.disk, n.subject()
 	d.spend(s, d.conditions.WriteLatency)
-	if d.fails(s, "write") {
-		d.report("write", s.name, 0, storage.ErrIO)
+	if d.fails(s, opkind.Write) {
+		d.report(opkind.Write, s.name, 0, storage.ErrIO)
 		return storage.ErrIO
 	}
 	n.collect(min(from, n.size), min(to, n.size))
@@ -224,7 +225,7 @@ func (n *Inode) Punch(start, stop int64, keep bool) error {
 	if !keep && whole.from < whole.to {
 		n.free(whole)
 	}
-	d.reportDestruction(Operation{Op: "write", File: s.name, Bytes: zeroed}, zeroed)
+	d.reportDestruction(Operation{Op: opkind.Write, File: s.name, Bytes: zeroed}, zeroed)
 	return nil
 }
 

@@ -3,6 +3,8 @@ package simdisk
 import (
 	"math"
 	"time"
+
+	"seedbed.example/internal/core/opkind"
 )
 
 // ObserveOperations is [Disk.Observe] with all facts. Data is valid only during the call.
@@ -13,7 +15,7 @@ func (d *Disk) SetClock(now func() time.Duration) { d.clock = now }
 
 // OnFailure calls f for each operation that fails because of ReadFailure ("read"), WriteFailure ("write") or
 // MetadataFailure ("metadata") of the conditions.
-func (d *Disk) OnFailure(f func(class string)) { d.onFailure = f }
+func (d *Disk) OnFailure(f func(class opkind.ID)) { d.onFailure = f }
 
 // Idle reports whether nothing was ever changed on the disk, or read from it.
 func (d *Disk) Idle() bool { return !d.accessed && d.changes == 0 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -65,7 +66,7 @@ func (d *Disk) syncData(n *Inode, s *subject, from, to int) (ignored bool, err e
 		}
 		n.settle()
 	}
-	d.report("sync", s.name, 0, err)
+	d.report(opkind.Sync, s.name, 0, err)
 	return ignored, err
 }
 
@@ -79,7 +80,7 @@ func (n *Inode) AwaitFlush(start, stop int64) {
 	dirty := func(w unsyncedWrite) bool { return w.isDirty() && w.within(from, to) }
 	if slices.ContainsFunc(n.pending, dirty) && s.sync.Occurs(d.conditions.SyncFailure) {
 		n.drop(s, n.writes, from, to)
-		d.report("sync", s.name, 0, storage.ErrIO)
+		d.report(opkind.Sync, s.name, 0, storage.ErrIO)
 		return
 	}
 	n.flush(from, to)
@@ -96,7 +97,7 @@ func (n *Inode) WriteOut(start, stop int64) {
 	} else {
 		n.flush(from, to)
 	}
-	d.report("sync", s.name, 0, storage.ErrIO)
+	d.report(opkind.Sync, s.name, 0, storage.ErrIO)
 }
 
 // syncNames makes all creations, renames and removals in a directory durable.
@@ -117,7 +118,7 @@ func (n *Inode) syncNames() error {
 			d.settleName(n, changes)
 		}
 	}
-	d.report("sync", s.name, 0, err)
+	d.report(opkind.Sync, s.name, 0, err)
 	return err
 }
 
@@ -127,7 +128,7 @@ func (d *Disk) ignores(s *subject) bool {
 		return false
 	}
 	d.corrupt = true
-	d.report("ignore", s.name, 0, nil)
+	d.report(opkind.Ignore, s.name, 0, nil)
 	return true
 }
 

@@ -14,7 +14,7 @@ func effectsOfFaults() (string, error) {
 		allowed := faults.Profile{}.Allowance(faults.Shape{Without: []string{named}})
 		var others []string
 		for _, k := range faults.Kinds() {
-			if k.ID != named && allowed.Excludes(k.ID) {
+			if k.ID != named && allowed.Excludes(faultkind.ID(k.ID)) {
 				others = append(others, code(k.ID))
 			}
 		}

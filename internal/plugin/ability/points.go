@@ -1,6 +1,9 @@
 package ability
 
-import "seedbed.example/internal/core/engine"
+import (
+	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
+)
 
 // A server that can [Commit] reaches these points for each transaction that has written.
 const (
@@ -12,9 +15,10 @@ const (
 // those of sim.Env.Point.
 func Points(w *engine.World) (points []string) {
 	if Any(w, CallSystem) {
-		for _, call := range []string{"create", "write", "truncate", "sync", "rename", "remove"} {
-			points = append(points, call, call+" done")
-		}
+		points = append(points,
+			opkind.BeforeCreate, opkind.AfterCreate, opkind.BeforeWrite, opkind.AfterWrite,
+			opkind.BeforeTruncate, opkind.AfterTruncate, opkind.BeforeSync, opkind.AfterSync,
+			opkind.BeforeRename, opkind.AfterRename, opkind.BeforeRemove, opkind.AfterRemove)
 	}
 	if Any(w, Commit) {
 		points = append(points, BeforeCommit, AfterCommit)

@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // Messages changes what becomes of the messages of a recorded world now. An error says why nothing has changed.
@@ -28,7 +29,7 @@ func (s Messages) Drop(m Message) error {
 	e, err := s.find(m)
 	if err == nil {
 		w.Withdraw(e)
-		s.note(m, "loss", "does not receive %s of %s: it is dropped")
+		s.note(m, faultkind.Loss, "does not receive %s of %s: it is dropped")
 		w.Drop(e.Ref, "lost")
 	}
 	return err
@@ -64,14 +65,15 @@ func (s Messages) Delay(m Message, by time.Duration) error {
 	w.Withdraw(e)
 	due := max(e.At, w.Now())
 	w.Deliver(e.Ref, due+w.UntilDelaysEnd(due, by, 0))
-	s.note(m, "delay", "will receive %s of %s later: it is delayed by "+by.String())
+	s.note(m, faultkind.Delay, "will receive %s of %s later: it is delayed by "+by.String())
 	return nil
 }
 
 // note tells explanations what has happened to a message. Format has its name, and that of its sender.
-func (s Messages) note(m Message, kind, format string) {
+func (s Messages) note(m Message, kind faultkind.ID, format string) {
 	w := s.World
-	w.Record(w.Now(), engine.FaultEvent, 0, engine.NodeID(m.To), 0, kind, fmt.Sprintf(format, m.Name, w.Name(engine.NodeID(m.From))))
+	text := fmt.Sprintf(format, m.Name, w.Name(engine.NodeID(m.From)))
+	w.Record(w.Now(), engine.FaultEvent, 0, engine.NodeID(m.To), 0, string(kind), text)
 }
 
 func (s Messages) keepsOrder(e engine.Arrival) bool {

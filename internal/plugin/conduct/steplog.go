@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/sim/choice"
 )
@@ -228,7 +230,7 @@ func (l *Log) died(a *engine.Actor, how string) {
 		return
 	}
 	s := steplist.Step{Do: steplist.Crash, Node: int(a.ID())}
-	if how == "kill" {
+	if how == string(faultkind.Kill) {
 		s.Do = steplist.Kill
 	}
 	if a.CrashedInHandler() && l.running() != nil {
@@ -243,7 +245,7 @@ func (l *Log) died(a *engine.Actor, how string) {
 // count counts what a handler does, so that a crash within it keeps its place.
 func (l *Log) count(p *engine.Operation) {
 	irrelevant := !l.list.Observe && l.current.crash == nil
-	if irrelevant || l.running() == nil || p.Op == "incoming" {
+	if irrelevant || l.running() == nil || p.Op == opkind.Incoming {
 		return
 	}
 	l.current.passes++

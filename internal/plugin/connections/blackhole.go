@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record/traffic"
 )
@@ -27,7 +28,8 @@ func Blackhole(w *engine.World, m Message, hit func()) (end func()) {
 		t.dead = append(t.dead, b)
 		t.silenced = true
 		if w.Trace() != nil {
-			sender.NoteEffect("blackhole", "sends to "+receiver.Name+", but their connection has died for good, without a reset")
+			sender.NoteEffect(faultkind.Blackhole,
+				"sends to "+receiver.Name+", but their connection has died for good, without a reset")
 		}
 	}})
 	return func() {

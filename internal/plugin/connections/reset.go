@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 )
 
@@ -59,7 +60,7 @@ func (t *table) reset(lost *engine.Packet) {
 	if w.Trace() != nil {
 		w.SetCause(lost.Sent)
 		text := fmt.Sprintf("does not receive %s of %s: their connection is reset", t.brief(lost.Message), w.Name(lost.From))
-		w.SetCause(receiver.NoteEffect("reset", text))
+		w.SetCause(receiver.NoteEffect(faultkind.Reset, text))
 	}
 
 	if segment, ok := lost.Message.(Segment); ok {

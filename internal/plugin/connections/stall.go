@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A stall is a connection whose packets wait.
@@ -22,7 +23,7 @@ func Stall(w *engine.World, m Message, hit func()) (end func()) {
 		t.stalls = append(t.stalls, s)
 		if w.Trace() != nil {
 			text := fmt.Sprintf("sends %s to %s, and their connection stalls", t.brief(first.Message), w.Actor(first.To).Name)
-			w.Actor(first.From).NoteEffect("stall", text)
+			w.Actor(first.From).NoteEffect(faultkind.Stall, text)
 		}
 	}})
 	return func() {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // An Ending says how one start of a server has ended. Package sim has the details.
@@ -24,9 +25,9 @@ const (
 // EndingOf returns the ending that the event [engine.Died] means for the server.
 func (s *Server) EndingOf(died engine.Event) Ending {
 	switch {
-	case died.Name == "crash":
+	case died.Name == string(faultkind.Crash):
 		return Ending{At: died.Time, How: ByCrash}
-	case died.Name == "kill":
+	case died.Name == string(faultkind.Kill):
 		return Ending{At: died.Time, How: ByKill}
 	case s.actor.Stopping != engine.NotStopping:
 		return Ending{At: died.Time, How: ByStop, Err: s.actor.HaltReason}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -46,15 +47,15 @@ func (f *Facts) Keep(data []byte) []byte {
 func (f *Facts) followRenames(node engine.NodeID, o *simdisk.Operation) {
 	file := fileOfNode{node, o.File}
 	switch {
-	case o.Op == "write" || o.Op == "read" || o.Op == "sync" || o.Op == "truncate":
+	case o.Op == opkind.Write || o.Op == opkind.Read || o.Op == opkind.Sync || o.Op == opkind.Truncate:
 		o.File = cmp.Or(f.renamed[file], o.File)
 	case o.Err != nil:
-	case o.Op == "rename":
+	case o.Op == opkind.Rename:
 		if f.renamed == nil {
 			f.renamed = make(map[fileOfNode]string)
 		}
 		f.renamed[file] = o.To
-	case o.Op == "create" || o.Op == "open":
+	case o.Op == opkind.Create || o.Op == opkind.Open:
 		delete(f.renamed, file)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/plugin/record/traffic"
@@ -135,7 +136,7 @@ func (a *node) observe(e engine.Event) {
 	case engine.ClockRead:
 		a.recordClock(e.Value, e.Time)
 	case engine.Died:
-		if e.Name == "crash" && (a.CrashedInHandler() || a.WaitsForDisk()) {
+		if e.Name == string(faultkind.Crash) && (a.CrashedInHandler() || a.WaitsForDisk()) {
 			r.interruptions = append(r.interruptions, e.ID)
 		}
 		delete(r.Sketches.States, id)

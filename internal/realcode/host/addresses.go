@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/internal/plugin/record/traffic"
@@ -134,7 +135,7 @@ func (a *actor) move(fault *addressFault) {
 	ip, moved := a.host.MoveName(int(a.ID()), fault.former)
 	if moved {
 		fault.hit()
-		a.NoteEffect("newaddress", fmt.Sprintf("has the new address %v, and nothing answers at %v any more", ip, old))
+		a.NoteEffect(faultkind.NewAddress, fmt.Sprintf("has the new address %v, and nothing answers at %v any more", ip, old))
 	}
 }
 

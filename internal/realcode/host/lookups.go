@@ -1,5 +1,7 @@
 package host
 
+import "seedbed.example/internal/core/faultkind"
+
 // lookups say how machines find the address of an actor.
 type lookups struct {
 	byServer bool // and not in /etc/hosts
@@ -33,6 +35,6 @@ func (a *actor) missesName(server *actor) bool {
 		return false
 	}
 	server.lookups.removals[0].hit()
-	a.NoteEffect("nxdomain", "looks up "+server.Name+", whose name does not exist while it is down (NXDOMAIN)")
+	a.NoteEffect(faultkind.NXDomain, "looks up "+server.Name+", whose name does not exist while it is down (NXDOMAIN)")
 	return true
 }

@@ -18,6 +18,7 @@ import (
 	"seedbed.example/internal/base/testinputs"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/connections"
@@ -372,7 +373,7 @@ func (p *linuxProgram) Resolution(node int, asks bool) linux.Resolution {
 	}
 	fault := name.faults[len(name.faults)-1]
 	fault.hit()
-	p.NoteEffect("lookup", "fails to look up "+server.Name)
+	p.NoteEffect(faultkind.Lookup, "fails to look up "+server.Name)
 	if fault.silent {
 		return linux.NoAnswer
 	}

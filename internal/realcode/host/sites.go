@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/callstack"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim/choice"
 )
 
@@ -68,7 +69,7 @@ func (p *linuxProgram) notePreemption(length time.Duration, stack []runtime.Fram
 	for _, f := range stack[:min(len(stack), depth)] {
 		calls = append(calls, fmt.Sprintf("%s (%s:%d)", path.Base(f.Function), path.Base(f.File), f.Line))
 	}
-	event := p.NoteEffect("preempt", fmt.Sprintf("pauses a goroutine for %v in %s",
+	event := p.NoteEffect(faultkind.Preempt, fmt.Sprintf("pauses a goroutine for %v in %s",
 		length.Round(time.Microsecond), strings.Join(calls, ", called by ")))
 	p.host.tieToChoice(event, p.pauses.rare)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim/choice"
 )
 
@@ -41,7 +42,7 @@ func (a *actor) startDelay(what string) time.Duration {
 	}
 	delay := a.host.UntilDelaysEnd(now, fault.longest*time.Duration(drawn)/steps, 0)
 	fault.hit()
-	a.NoteEffect("slowstart", fmt.Sprintf("takes %v to %s while it starts", delay, what))
+	a.NoteEffect(faultkind.SlowStart, fmt.Sprintf("takes %v to %s while it starts", delay, what))
 	return delay
 }
 

@@ -6,6 +6,7 @@ import (
 	"runtime"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/realcode/linux"
 )
 
@@ -25,7 +26,7 @@ func (p *linuxProgram) observeCall(k *linux.Kernel, call *linux.Call) {
 		return
 	}
 	operation.Node, operation.Now = int(server.ID()), p.LocalNow()
-	if operation.Op == "send" {
+	if operation.Op == opkind.Send {
 		operation.Bytes = len(call.Written())
 	}
 	p.host.Tell(engine.Event{Kind: engine.SystemCall, Actor: server.Actor, Operation: &operation})
@@ -38,8 +39,8 @@ func (p *linuxProgram) operationOf(k *linux.Kernel, call *linux.Call) (*actor, e
 	switch {
 	case o.Name == "":
 		return nil, engine.Operation{}
-	case p.Client != 0 && o.Name == "send" && o.Peer != 0:
-		server, o.Name = p.host.actor(engine.NodeID(o.Peer)), "request"
+	case p.Client != 0 && o.Name == opkind.Send && o.Peer != 0:
+		server, o.Name = p.host.actor(engine.NodeID(o.Peer)), opkind.Request
 		otherEnd = int(p.ID())
 	}
 	var where func() (in, exact string)
@@ -49,7 +50,7 @@ func (p *linuxProgram) operationOf(k *linux.Kernel, call *linux.Call) (*actor, e
 	} else {
 		where = p.host.locations.Where(int(reach))
 	}
-	answers := o.Name == "send" && p.host.actor(engine.NodeID(o.Peer)).Client != 0
+	answers := o.Name == opkind.Send && p.host.actor(engine.NodeID(o.Peer)).Client != 0
 	return server, engine.Operation{Op: o.Name, Where: where, Answers: answers, OtherEnd: otherEnd}
 }
 

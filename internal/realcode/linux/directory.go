@@ -10,6 +10,7 @@ import (
 	"slices"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -185,14 +186,14 @@ func (k *Kernel) unlinkat(c *Call) (uintptr, syscall.Errno) {
 	if errno != 0 {
 		return 0, errno
 	}
-	k.host.Point("remove")
+	k.host.Point(opkind.BeforeRemove)
 	err := at.directory.Remove(at.name)
 	if err == nil {
 		k.modified(at.directory)
 		at.node.Changed = k.now()
 		k.notifyRemoved(at)
 	}
-	k.host.Point("remove done")
+	k.host.Point(opkind.AfterRemove)
 	return 0, failure(err)
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/storage"
 )
@@ -164,7 +165,7 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 		return 0, 0, syscall.EINVAL
 	}
 	p = p[:min(int64(len(p)), room)]
-	f.kernel.host.Point("write")
+	f.kernel.host.Point(opkind.BeforeWrite)
 	if d.flags&syscall.O_APPEND != 0 {
 		offset = -1 // others may append while this waits for the disk
 	}
@@ -174,7 +175,7 @@ func (f *file) writeAt(d *descriptor, p []byte, offset int64) (n int, end int64,
 		err = f.syncWritten(d, end-int64(n), end)
 		f.kernel.notifyUse(f.node, syscall.IN_MODIFY)
 	}
-	f.kernel.host.Point("write done")
+	f.kernel.host.Point(opkind.AfterWrite)
 	if err != nil {
 		return 0, 0, failure(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -383,14 +384,14 @@ func (k *Kernel) msync(c *Call) (uintptr, syscall.Errno) {
 	if flags&synchronous == 0 {
 		return 0, 0
 	}
-	k.host.Point("sync")
+	k.host.Point(opkind.BeforeSync)
 	var err error
 	for _, m := range parts {
 		if m.file != nil && m.shared && m.opened.writable() && err == nil { // Linux syncs through no other mapping
 			err = m.opened.object.(*file).sync(m.offset, m.offset+int64(m.to-m.from), false)
 		}
 	}
-	k.host.Point("sync done")
+	k.host.Point(opkind.AfterSync)
 	return 0, failure(err)
 }
 

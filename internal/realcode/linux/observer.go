@@ -6,6 +6,7 @@ import (
 	"net/netip"
 	"path"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/realcode/tcp"
 )
@@ -48,8 +49,8 @@ func (k *Kernel) observeMissingFile(c *Call) {
 		return
 	}
 	operation := k.Operation(c).Name
-	if operation != "remove" { // programs remove what an earlier start may have left
-		k.observer.LacksFile(path.Clean(name), operation == "create")
+	if operation != opkind.Remove { // programs remove what an earlier start may have left
+		k.observer.LacksFile(path.Clean(name), operation == opkind.Create)
 	}
 }
 

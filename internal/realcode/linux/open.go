@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -227,13 +228,13 @@ func (k *Kernel) link(directory *simdisk.Inode, name string, node *simdisk.Inode
 			node.Mode |= fs.ModeSetgid
 		}
 	}
-	k.host.Point("create")
+	k.host.Point(opkind.BeforeCreate)
 	err := directory.Link(name, node)
 	if err == nil {
 		k.modified(directory)
 		k.notifyLinked(directory, name, node)
 	}
-	k.host.Point("create done")
+	k.host.Point(opkind.AfterCreate)
 	return failure(err)
 }
 

@@ -2,13 +2,17 @@
 
 package linux
 
-import "syscall"
+import (
+	"syscall"
+
+	"seedbed.example/internal/core/opkind"
+)
 
 // An Operation is what a system call is about to do with the disk or the network.
 type Operation struct {
-	Name           string // as in engine.Operation; "" if a fault would not be interesting here
-	Offset, Length int64  // of a write to a file, if they are known
-	Peer           int    // the node at the other end of a connection, or 0
+	Name           opkind.ID // "" if a fault would not be interesting here
+	Offset, Length int64     // of a write to a file, if they are known
+	Peer           int       // the node at the other end of a connection, or 0
 }
 
 // WithholdPromises makes each transfer on a connection wait for the kernel, so that the caller's stack can be read.
@@ -20,23 +24,23 @@ func (k *Kernel) Operation(c *Call) (o Operation) {
 	case "openat":
 		switch {
 		case c.Int(2)&syscall.O_CREAT != 0:
-			o.Name = "create"
+			o.Name = opkind.Create
 		case c.Int(2)&syscall.O_TRUNC != 0:
-			o.Name = "truncate"
+			o.Name = opkind.Truncate
 		}
 	case "mkdirat", "linkat", "symlinkat", "mkdir", "link", "symlink", "creat":
-		o.Name = "create"
+		o.Name = opkind.Create
 	case "renameat", "renameat2", "rename":
-		o.Name = "rename"
+		o.Name = opkind.Rename
 	case "unlinkat", "unlink", "rmdir":
-		o.Name = "remove"
+		o.Name = opkind.Remove
 	case "truncate", "ftruncate", "fallocate":
-		o.Name = "truncate"
+		o.Name = opkind.Truncate
 	case "sync", "syncfs", "msync":
-		o.Name = "sync"
+		o.Name = opkind.Sync
 	case "fsync", "fdatasync":
 		if _, errno := k.file(c.Int(0)); errno == 0 {
-			o.Name = "sync"
+			o.Name = opkind.Sync
 		}
 	case "write", "pwrite64", "writev", "pwritev", "pwritev2", "sendto", "sendmsg", "sendmmsg", "sendfile":
 		return k.output(c, c.Int(0))
@@ -56,7 +60,7 @@ func (k *Kernel) output(c *Call, number int) (o Operation) {
 	}
 	switch to := d.object.(type) {
 	case *file:
-		o.Name = "write"
+		o.Name = opkind.Write
 		switch c.Number {
 		case syscall.SYS_WRITE:
 			o.Offset, o.Length = to.position, int64(c.Args[2])
@@ -68,10 +72,10 @@ func (k *Kernel) output(c *Call, number int) (o Operation) {
 		}
 	case *tcpSocket:
 		if o.Peer = k.peer(to); o.Peer != 0 {
-			o.Name = "send"
+			o.Name = opkind.Send
 		}
 	case *udpSocket:
-		o.Name = "datagram"
+		o.Name = opkind.Datagram
 	}
 	return o
 }
@@ -84,10 +88,10 @@ func (k *Kernel) input(number int) (o Operation) {
 	}
 	switch from := d.object.(type) {
 	case *file:
-		o.Name = "read"
+		o.Name = opkind.Read
 	case *tcpSocket:
 		if o.Peer = k.peer(from); o.Peer != 0 && from.conn.Buffered() > 0 {
-			o.Name = "receive"
+			o.Name = opkind.Receive
 		}
 	}
 	return o

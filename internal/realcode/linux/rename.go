@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -52,7 +53,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 		k.permitMove(from, to, flags == exchange)); errno != 0 {
 		return 0, errno
 	}
-	k.host.Point("rename")
+	k.host.Point(opkind.BeforeRename)
 	err := move(from.name, to.directory, to.name)
 	if err == nil {
 		k.modified(from.directory)
@@ -60,7 +61,7 @@ func (k *Kernel) renameat(c *Call) (uintptr, syscall.Errno) {
 		from.node.Changed = k.now()
 		k.notifyRenamed(from, to, flags == exchange)
 	}
-	k.host.Point("rename done")
+	k.host.Point(opkind.AfterRename)
 	return 0, failure(err)
 }
 

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 )
 
@@ -58,12 +59,12 @@ func (k *Kernel) resize(node *simdisk.Inode, size int64) syscall.Errno {
 	if size > k.largestSize() && size > node.Size() {
 		return syscall.EFBIG
 	}
-	k.host.Point("truncate")
+	k.host.Point(opkind.BeforeTruncate)
 	err := node.Truncate(size)
 	if err == nil {
 		k.modified(node)
 	}
-	k.host.Point("truncate done")
+	k.host.Point(opkind.AfterTruncate)
 	return failure(err)
 }
 
@@ -91,12 +92,12 @@ func (k *Kernel) allocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Err
 	}
 	node, end := f.node, offset+length
 	if mode&(punchHole|zeroRange) != 0 {
-		k.host.Point("write")
+		k.host.Point(opkind.BeforeWrite)
 		err := node.Punch(offset, end, mode&punchHole == 0)
 		if err == nil {
 			k.modified(f.node)
 		}
-		k.host.Point("write done")
+		k.host.Point(opkind.AfterWrite)
 		if err != nil || mode&punchHole != 0 {
 			return 0, failure(err)
 		}
@@ -108,11 +109,11 @@ func (k *Kernel) allocate(c *Call, d *descriptor, f *file) (uintptr, syscall.Err
 	if end > k.largestSize() {
 		return 0, syscall.EFBIG
 	}
-	k.host.Point("truncate")
+	k.host.Point(opkind.BeforeTruncate)
 	err := node.Allocate(offset, end, true)
 	if f.node.Size() != size {
 		k.modified(f.node)
 	}
-	k.host.Point("truncate done")
+	k.host.Point(opkind.AfterTruncate)
 	return 0, failure(err)
 }

@@ -7,6 +7,7 @@ import (
 	"math"
 	"syscall"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/storage"
 )
 
@@ -21,9 +22,9 @@ var _ = register(table{
 })
 
 func (k *Kernel) fsync(c *Call, _ *descriptor, f *file) (uintptr, syscall.Errno) {
-	k.host.Point("sync")
+	k.host.Point(opkind.BeforeSync)
 	err := f.sync(0, math.MaxInt64, c.Number != syscall.SYS_FDATASYNC)
-	k.host.Point("sync done")
+	k.host.Point(opkind.AfterSync)
 	return 0, failure(err)
 }
 
@@ -80,14 +81,14 @@ func (k *Kernel) syncfs(c *Call) (uintptr, syscall.Errno) {
 
 // syncDisk makes the whole disk durable.
 func (k *Kernel) syncDisk() syscall.Errno {
-	k.host.Point("sync")
+	k.host.Point(opkind.BeforeSync)
 	disk := k.host.Disk()
 	err := disk.Root().Sync()
 	if err == nil {
 		disk.WriteBack()
 		disk.WriteBack()
 	}
-	k.host.Point("sync done")
+	k.host.Point(opkind.AfterSync)
 	return failure(err)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
@@ -87,7 +88,7 @@ func (t *actionTeller) lifecycle(a *steps.Action) string {
 		return "starts"
 	case a.Kind == steps.Exits:
 		return "exits: " + a.Text
-	case t.event(a.Event).Name == "kill":
+	case t.event(a.Event).Name == string(faultkind.Kill):
 		verb = "is killed"
 	}
 	if a.Syncing {

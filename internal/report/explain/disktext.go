@@ -12,6 +12,8 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/sketch"
@@ -31,7 +33,7 @@ func diskCalls(r *run, events []*sim.TraceEvent) string {
 	var operations []*simdisk.Operation
 	for _, e := range events {
 		o := r.diskOperation(e)
-		if o != nil && (o.Op != "read" || steps.IsDiskFault(o)) {
+		if o != nil && (o.Op != opkind.Read || steps.IsDiskFault(o)) {
 			operations = joinReplacement(append(operations, o))
 		}
 	}
@@ -71,6 +73,9 @@ func (r *run) diskOperation(e *sim.TraceEvent) *simdisk.Operation {
 	return record.Of(r.result.World).DiskOperation(e.ID)
 }
 
+// replacement is the operation that stands for all those of a storage.ReplaceFile.
+const replacement opkind.ID = "replace"
+
 // joinReplacement makes one operation of the last ones, if they are those of a successful storage.ReplaceFile.
 func joinReplacement(operations []*simdisk.Operation) []*simdisk.Operation {
 	const length = 5
@@ -78,8 +83,8 @@ func joinReplacement(operations []*simdisk.Operation) []*simdisk.Operation {
 	temporary := operations[from].File
 	name := strings.TrimSuffix(temporary, ".new")
 	want := []simdisk.Operation{
-		{Op: "create", File: temporary}, {Op: "write", File: temporary}, {Op: "sync", File: temporary},
-		{Op: "rename", File: temporary, To: name}, {Op: "sync", File: simdisk.Root},
+		{Op: opkind.Create, File: temporary}, {Op: opkind.Write, File: temporary}, {Op: opkind.Sync, File: temporary},
+		{Op: opkind.Rename, File: temporary, To: name}, {Op: opkind.Sync, File: simdisk.Root},
 	}
 	same := func(o *simdisk.Operation, w simdisk.Operation) bool {
 		return o.Err == nil && o.Op == w.Op && o.File == w.File && o.To == w.To
@@ -88,14 +93,14 @@ func joinReplacement(operations []*simdisk.Operation) []*simdisk.Operation {
 		return operations
 	}
 	renaming := operations[len(operations)-2]
-	return append(operations[:from], &simdisk.Operation{Op: "replace", File: name, Destroyed: renaming.Destroyed})
+	return append(operations[:from], &simdisk.Operation{Op: replacement, File: name, Destroyed: renaming.Destroyed})
 }
 
 // crashText describes the event in which a node crashes, halts or is killed.
 func crashText(r *run, e *sim.TraceEvent) string {
 	text := r.name(e.Node) + " crashes"
 	switch {
-	case e.Name == "kill":
+	case e.Name == string(faultkind.Kill):
 		text = r.name(e.Node) + " is killed"
 	case e.Kind == sim.HaltEvent:
 		text = r.name(e.Node) + " halts: " + e.Detail
@@ -123,9 +128,9 @@ func (d *diskTeller) joinCalls(operations []*simdisk.Operation) (calls []*diskCa
 	for _, o := range operations {
 		same := o.Op == last.Op && o.File == last.File
 		switch {
-		case steps.IsDamage(o), o.Op == "open" && o.Err == nil, same && errors.Is(o.Err, io.EOF):
+		case steps.IsDamage(o), o.Op == opkind.Open && o.Err == nil, same && errors.Is(o.Err, io.EOF):
 		case same && o.Err != nil && errors.Is(o.Err, last.Err): // after a short write, the caller tries the rest
-		case last.Op == "open" && o.To == last.File: // os.Rename looks at its target first
+		case last.Op == opkind.Open && o.To == last.File: // os.Rename looks at its target first
 			last.Operation, last.loss = *o, d.losses[o]
 		case same && last.Err == nil && o.Err == nil && len(o.Data) > 0 && o.Offset == last.Offset+last.Bytes:
 			if len(last.Data) == last.Bytes {
@@ -162,7 +167,7 @@ func (d *diskTeller) calls(operations []*simdisk.Operation) string {
 			continue
 		}
 		text := d.call(c, fileName(c.File, previous))
-		if c.Op == "write" && c.Err != nil && previous == c.File && calls[i-1].Op == "write" {
+		if c.Op == opkind.Write && c.Err != nil && previous == c.File && calls[i-1].Op == opkind.Write {
 			text = fmt.Sprintf("fails to write more (%v)", c.Err)
 		}
 		if c.loss > selection.LossOfSetUp {
@@ -182,7 +187,7 @@ func (d *diskTeller) rank(c *diskCall) (rank int) {
 		d.focus != nil && d.focus.Mentions(c.Subject()+" "+string(c.Data)),
 		d.damaged[c.File] || d.damaged[c.To],
 		c.loss == selection.LossOfSetUp,
-		c.Op != "read" && c.Op != "open",
+		c.Op != opkind.Read && c.Op != opkind.Open,
 	} {
 		rank *= 2 // each outweighs all that follow
 		if applies {
@@ -209,7 +214,7 @@ func fileName(file, previous string) string {
 
 func (d *diskTeller) call(c *diskCall, name string) string {
 	switch {
-	case c.Op == "open":
+	case c.Op == opkind.Open:
 		return "finds no file " + c.File
 	case errors.Is(c.Err, io.EOF):
 		return "reads nothing from " + name
@@ -219,33 +224,33 @@ func (d *diskTeller) call(c *diskCall, name string) string {
 		return "exchanges " + name + " with " + c.To
 	}
 	switch c.Op {
-	case "read":
+	case opkind.Read:
 		return "reads " + d.data(&c.Operation) + " from " + name + d.offset(&c.Operation)
-	case "write":
+	case opkind.Write:
 		text := "writes " + d.data(&c.Operation) + " to " + name + d.offset(&c.Operation)
 		if c.times > 1 {
 			text += " in " + prose.Count(c.times, "call")
 		}
 		return text
-	case "replace":
+	case replacement:
 		if name != "it" { // a name such as "state" would read as an ordinary word
 			name = "the file " + name
 		}
 		return "writes " + name + " (atomic, synced)"
-	case "truncate":
+	case opkind.Truncate:
 		return "truncates " + name + " to " + prose.LargeCount(c.Bytes, "byte")
-	case "rename":
+	case opkind.Rename:
 		return "renames " + name + " to " + fileName(c.To, c.File)
-	case "ignore":
+	case opkind.Ignore:
 		return "has a sync of " + name + " ignored by the disk"
-	case "rot":
+	case opkind.Rot:
 		return "gets a flipped bit in " + name
-	case "misdirect":
+	case opkind.Misdirect:
 		return "has a write to " + name + " misplaced by the disk"
-	case "evict":
+	case opkind.Evict:
 		return "evicts pages of " + name + " whose sync has failed, and has their old data again"
 	}
-	return c.Op + "s " + name
+	return string(c.Op) + "s " + name
 }
 
 func (d *diskTeller) offset(o *simdisk.Operation) string {
@@ -296,10 +301,10 @@ func (d *diskTeller) tornWrites(all []*simdisk.Operation) (effects []string) {
 // tornWrite describes a write whose sectors have reached the disk one by one. It may be that all of them have, or none.
 func (d *diskTeller) tornWrite(o *simdisk.Operation) string {
 	zeros := prose.LargeCount(o.Zeros, "byte")
-	if o.Undone == "truncate" && o.Zeros > 0 {
+	if o.Undone == opkind.Truncate && o.Zeros > 0 {
 		return "loses an unsynced truncation that has already zeroed " + zeros
 	}
-	if o.Undone == "truncate" {
+	if o.Undone == opkind.Truncate {
 		return "loses an unsynced truncation"
 	}
 	write := "the unsynced write of " + d.unsyncedData(*o)
@@ -348,7 +353,7 @@ func (d *diskTeller) lostWrites(all []*simdisk.Operation) (effects []string) {
 	var joined simdisk.Operation
 	writes := 0
 	for _, o := range all {
-		if o.Undone == "truncate" {
+		if o.Undone == opkind.Truncate {
 			effects = []string{"loses an unsynced truncation"}
 			continue
 		}

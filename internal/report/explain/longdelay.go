@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
@@ -26,11 +27,11 @@ func (r *run) longDelay(neighbors []Neighbor) []string {
 	for _, e := range r.result.Plan {
 		kind := faults.KindOf(e.Fault)
 		if place, ok := e.Fault.(faults.Place); ok {
-			kind = place.Then
+			kind = faultkind.ID(place.Then)
 		}
-		delays := kind == "delay" || kind == "duplicate" || kind == "clog" || kind == "hold"
+		delays := kind == faultkind.Delay || kind == faultkind.Duplicate || kind == faultkind.Clog || kind == faultkind.Hold
 		switch {
-		case kind == "clientpause" && r.needs(e, neighbors):
+		case kind == faultkind.ClientPause && r.needs(e, neighbors):
 			pause = max(pause, e.For)
 		case delays && latest == 0 && r.needs(e, neighbors):
 			latest = r.longestFlight()

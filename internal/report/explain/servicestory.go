@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/internal/run/runner"
@@ -114,7 +115,8 @@ func (o *outline) cite(tasks []*steps.Task) string {
 
 func (o *outline) line(a *steps.Action) Line {
 	l := Line{At: a.At, Text: withRepeats(o.text(a), o.shown.Repeats[a]), Event: a.Event, Violation: a == o.violating}
-	if a.Write != nil || a.Kind == steps.Receives || a.Kind == steps.UsesDisk && a.Disk[0].Op == "open" { // the event is only the one before
+	// The event is only the one before.
+	if a.Write != nil || a.Kind == steps.Receives || a.Kind == steps.UsesDisk && a.Disk[0].Op == opkind.Open {
 		l.Event = 0
 	}
 	return l

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -30,7 +31,7 @@ func damagesOf(w *engine.World) (all []damage) {
 			all = append(all, newDamage(e.ID, file))
 		}
 		for _, undone := range done.Undone {
-			text := undone.Undone + " undone"
+			text := string(undone.Undone) + " undone"
 			if undone.To != "" {
 				text = "rename to " + undone.To + " undone"
 			}
@@ -46,7 +47,7 @@ func newDamage(crash uint64, file steps.DamagedFile) damage {
 	add := func(operations []*simdisk.Operation, fate string) {
 		writes, bytes := 0, 0
 		for _, o := range operations {
-			if o.Undone == "truncate" {
+			if o.Undone == opkind.Truncate {
 				phrases = append(phrases, "truncation undone")
 				continue
 			}

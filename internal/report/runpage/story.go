@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/traffic"
 	"seedbed.example/internal/report/explain"
@@ -109,7 +110,8 @@ func ownEvents(l *line, events []sim.TraceEvent) (ids []uint64) {
 
 // hasEventOnNode reports whether a fault shows again at the node that it hits.
 func hasEventOnNode(fault *sim.TraceEvent) bool {
-	return slices.Contains([]string{"crash", "kill", "pause", "point"}, fault.Name)
+	return slices.Contains([]faultkind.ID{faultkind.Crash, faultkind.Kill, faultkind.Pause, faultkind.Point},
+		faultkind.ID(fault.Name))
 }
 
 // tellAll adds the story of a run without a violation: its faults and roles, and each operation with the messages that

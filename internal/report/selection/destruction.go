@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
@@ -42,7 +43,7 @@ func Losses(actions []*steps.Action, focus *Focus) map[*simdisk.Operation]Loss {
 		for _, o := range a.Disk {
 			loss := worth.follow(a.Node, o, inStart, focus)
 			// Overwriting is the ordinary work of many stores, so it counts only in the start itself.
-			if loss != NoLoss && (inStart && a.Task.Head.At > 0 || inRecovery && o.Op != "write") {
+			if loss != NoLoss && (inStart && a.Task.Head.At > 0 || inRecovery && o.Op != opkind.Write) {
 				losses[o] = loss
 			}
 		}
@@ -65,24 +66,24 @@ func (w fileWorth) follow(node sim.NodeID, o *simdisk.Operation, inStart bool, f
 	}
 	file := fileOfNode{node, o.File}
 	target := file
-	if o.Op == "rename" {
+	if o.Op == opkind.Rename {
 		target.name = o.To
 	}
 	if o.Destroyed > 0 {
 		loss = max(w[target], LossOfSetUp)
 	}
 	switch {
-	case o.Op == "write" && (w[file] == LossOfSubject || focus.Mentions(o.File+" "+string(o.Data))):
+	case o.Op == opkind.Write && (w[file] == LossOfSubject || focus.Mentions(o.File+" "+string(o.Data))):
 		w[file] = LossOfSubject
-	case o.Op == "write" && !inStart:
+	case o.Op == opkind.Write && !inStart:
 		w[file] = LossOfWork
 	case o.Exchanged:
 		w[file], w[target] = w[target], w[file]
-	case o.Op == "rename":
+	case o.Op == opkind.Rename:
 		moved := w[file]
 		delete(w, file)
 		w[target] = moved
-	case o.Op == "remove", o.Op == "truncate" && o.Bytes == 0:
+	case o.Op == opkind.Remove, o.Op == opkind.Truncate && o.Bytes == 0:
 		delete(w, file)
 	}
 	return loss

@@ -41,7 +41,7 @@ func shapeOf(a *steps.Action) string {
 	if a.Kind == steps.UsesDisk {
 		content = ""
 		for _, o := range a.Disk[:min(len(a.Disk), alike)] {
-			content += o.Op + " " + o.File + " "
+			content += string(o.Op) + " " + o.File + " "
 		}
 	}
 	return fmt.Sprintln(a.Kind, a.Node, a.Peer, gist(content))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
@@ -36,13 +37,13 @@ func DamageOf(w *engine.World, crash uint64) Damage {
 			continue
 		}
 		switch o.Op {
-		case "undo":
+		case opkind.Undo:
 			damage.Undone = append(damage.Undone, o)
-		case "lose":
+		case opkind.Lose:
 			file.Lost = append(file.Lost, o)
-		case "tear":
+		case opkind.Tear:
 			file.Torn = append(file.Torn, o)
-		case "left":
+		case opkind.Left:
 			file.Name, file.Size = o.File, o.Bytes
 			damage.Files = append(damage.Files, file)
 			file = DamagedFile{}
@@ -53,16 +54,17 @@ func DamageOf(w *engine.World, crash uint64) Damage {
 
 // IsDamage reports whether an operation is a part of the [Damage] of a crash.
 func IsDamage(o *simdisk.Operation) bool {
-	return o.Op == "undo" || o.Op == "lose" || o.Op == "tear" || o.Op == "left"
+	return o.Op == opkind.Undo || o.Op == opkind.Lose || o.Op == opkind.Tear || o.Op == opkind.Left
 }
 
 // ChangesDisk reports whether an operation is a call that changes a disk, or makes it durable.
 func ChangesDisk(o *simdisk.Operation) bool {
-	return slices.Contains([]string{"create", "write", "truncate", "sync", "rename", "remove"}, o.Op)
+	return slices.Contains([]opkind.ID{opkind.Create, opkind.Write, opkind.Truncate, opkind.Sync, opkind.Rename, opkind.Remove},
+		o.Op)
 }
 
 // IsDiskFault reports whether a fault has made a call fail, or has damaged what it reads or syncs.
 func IsDiskFault(o *simdisk.Operation) bool {
 	return errors.Is(o.Err, storage.ErrIO) || errors.Is(o.Err, storage.ErrFull) ||
-		slices.Contains([]string{"ignore", "rot", "misdirect", "evict"}, o.Op)
+		slices.Contains([]opkind.ID{opkind.Ignore, opkind.Rot, opkind.Misdirect, opkind.Evict}, o.Op)
 }

@@ -106,7 +106,7 @@ func (a *Action) Content() string {
 		parts = append(parts, a.Task.Ending.Name, a.Task.Ending.Detail)
 	}
 	for _, o := range a.Disk {
-		parts = append(parts, o.Op, o.Subject(), string(o.Data), fmt.Sprint(o.Err))
+		parts = append(parts, string(o.Op), o.Subject(), string(o.Data), fmt.Sprint(o.Err))
 	}
 	a.content = strings.Join(parts, " ")
 	return a.content

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/traffic"
@@ -76,7 +77,7 @@ func newServiceIndex(w *engine.World, until time.Duration) *serviceIndex {
 		if e.Kind == sim.FaultEvent {
 			x.struck[recording.Injection(e.ID).After] = true
 		}
-		if e.Kind == sim.FaultEvent && e.Name == "reset" {
+		if e.Kind == sim.FaultEvent && e.Name == string(faultkind.Reset) {
 			x.inReset[e.Cause] = true
 		}
 		if e.Kind == sim.HaltEvent {

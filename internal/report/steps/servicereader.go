@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/record/traffic"
@@ -151,7 +153,7 @@ func (r *serviceReader) readAfter(e *sim.TraceEvent) {
 	for _, look := range r.missing[e.ID] {
 		// Programs look for many files. What counts is the data that they miss after a restart.
 		if r.wentDown[look.Node] > 0 && r.directories[path.Dir(look.Detail)] && look.At <= r.until {
-			r.readDisk(look, &simdisk.Operation{Op: "open", File: look.Detail, Err: storage.ErrNotExist}, nil)
+			r.readDisk(look, &simdisk.Operation{Op: opkind.Open, File: look.Detail, Err: storage.ErrNotExist}, nil)
 		}
 	}
 	r.readDiskWaits(e)
@@ -293,7 +295,7 @@ func (r *serviceReader) readDisk(e *sim.TraceEvent, o *simdisk.Operation, t *Tas
 func readsSystemFile(o *simdisk.Operation) bool {
 	places := []string{"/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/passwd", "/etc/group", "/etc/ssl/", "/usr/", "/proc/", "/sys/"}
 	within := func(place string) bool { return strings.HasPrefix(o.File, place) }
-	return o.Op == "read" && !IsDiskFault(o) && slices.ContainsFunc(places, within)
+	return o.Op == opkind.Read && !IsDiskFault(o) && slices.ContainsFunc(places, within)
 }
 
 func (r *serviceReader) readSend(e *sim.TraceEvent) {
@@ -385,7 +387,7 @@ func (r *serviceReader) readEnd(e *sim.TraceEvent) {
 	a := textAction(Exits, e, e.Detail)
 	a.Damage = DamageOf(r.world, e.ID)
 	switch {
-	case e.Kind == sim.CrashEvent || e.Name == "kill":
+	case e.Kind == sim.CrashEvent || e.Name == string(faultkind.Kill):
 		a.Kind, a.Syncing = Crashes, len(r.diskWaits[e.Node]) > 0
 		r.begin(a)
 	case r.ofTurn[e.Cause] != nil:

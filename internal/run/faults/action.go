@@ -1,5 +1,7 @@
 package faults
 
+import "seedbed.example/internal/core/faultkind"
+
 // Action lets the operator begin one of the actions of a world, such as a backup: see scenarios.Setup.Actions. It is no
 // failure, but it is placed, shrunk and saved as faults are. An action that has begun goes on when its entry ends.
 type Action struct {
@@ -21,7 +23,7 @@ func (f Action) inject(in *Injector) func() {
 // An operator carries out an [Action]. It calls began when it gets to that.
 type operator = func(name string, began func())
 
-var actions = generator{kind: "action", needs: hasActions, make: (*draw).action, series: (*draw).actions}
+var actions = generator{kind: faultkind.Action, needs: hasActions, make: (*draw).action, series: (*draw).actions}
 
 func (d *draw) action() Fault { return Action{d.shape.Actions[d.N(uint64(len(d.shape.Actions)))]} }
 

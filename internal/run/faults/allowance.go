@@ -14,7 +14,7 @@ type Allowance struct {
 	shape   Shape
 
 	// excludedBy has, for each kind that is excluded, the kind in [Shape.Without] that does so. Nothing ranges over it.
-	excludedBy map[string]string
+	excludedBy map[faultkind.ID]faultkind.ID
 
 	// byName says that Without leaves only a few kinds. Those are meant, whatever their effects are.
 	byName bool
@@ -29,14 +29,14 @@ func (p Profile) Allowance(s Shape) Allowance {
 	if len(s.Without) == 0 {
 		return a
 	}
-	a.excludedBy = make(map[string]string, len(s.Without))
+	a.excludedBy = make(map[faultkind.ID]faultkind.ID, len(s.Without))
 	for _, kind := range faultkind.Expand(s.Without) {
-		a.excludedBy[string(kind)] = string(kind)
+		a.excludedBy[kind] = kind
 	}
 
 	left := 0
 	for i := range kinds {
-		if !a.Excludes(kinds[i].ID) && !onlyReacts(kinds[i].ID) {
+		if !a.Excludes(kinds[i].id) && !onlyReacts(kinds[i].id) {
 			left++
 		}
 	}
@@ -46,23 +46,25 @@ func (p Profile) Allowance(s Shape) Allowance {
 	}
 	for i := range kinds {
 		k := &kinds[i]
-		named := slices.IndexFunc(k.traits.effects, func(effect string) bool { return a.excludedBy[effect] == effect })
-		if named >= 0 && !a.Excludes(k.ID) && !a.requests(k.ID) {
-			a.excludedBy[k.ID] = k.traits.effects[named]
+		named := slices.IndexFunc(k.traits.effects, func(effect faultkind.ID) bool { return a.excludedBy[effect] == effect })
+		if named >= 0 && !a.Excludes(k.id) && !a.requests(k.id) {
+			a.excludedBy[k.id] = k.traits.effects[named]
 		}
 	}
 	return a
 }
 
 // Excludes reports whether [Shape.Without] rules out one of some kinds of fault, by its name or by its effect.
-func (a Allowance) Excludes(kinds ...string) bool {
-	return slices.ContainsFunc(kinds, func(kind string) bool { return a.excludedBy[kind] != "" })
+func (a Allowance) Excludes(kinds ...faultkind.ID) bool {
+	return slices.ContainsFunc(kinds, func(kind faultkind.ID) bool { return a.excludedBy[kind] != "" })
 }
 
-func (a *Allowance) requests(kind string) bool { return slices.Contains(a.shape.With, kind) }
+func (a *Allowance) requests(kind faultkind.ID) bool {
+	return slices.Contains(a.shape.With, string(kind))
+}
 
 // permits reports whether a plan may have faults of a kind, if its profile has a generator for them.
-func (a *Allowance) permits(kind string) bool {
+func (a *Allowance) permits(kind faultkind.ID) bool {
 	t := traitsByID(kind)
 	switch {
 	case a.excludedBy[kind] != "":
@@ -77,27 +79,34 @@ func (a *Allowance) permits(kind string) bool {
 }
 
 // permitsReaction reports whether it permits all kinds of fault that a value of [React.Then] needs.
-func (a *Allowance) permitsReaction(then string) bool {
-	return !slices.ContainsFunc(findReaction(then).kinds, func(kind string) bool { return !a.permits(kind) })
+func (a *Allowance) permitsReaction(then Reaction) bool {
+	return !slices.ContainsFunc(findReaction(then).kinds, func(kind faultkind.ID) bool { return !a.permits(kind) })
 }
 
 // permitsAtPoint reports whether a [Point] may have a value of Then.
-func (a *Allowance) permitsAtPoint(then string) bool {
+func (a *Allowance) permitsAtPoint(then faultkind.ID) bool {
 	// Points were asked for, and nothing that they could do. With system calls there are points that nobody has asked for.
-	onlyPoints := a.byName && !a.shape.SystemCalls && !a.permits("crash") && !a.permits("kill") && !a.permits("pause")
-	return a.permits(then) || onlyPoints && !a.Excludes("point") && then != "kill"
+	onlyPoints := a.byName && !a.shape.SystemCalls && !a.permits(faultkind.Crash) && !a.permits(faultkind.Kill) &&
+		!a.permits(faultkind.Pause)
+	return a.permits(then) || onlyPoints && !a.Excludes(faultkind.Point) && then != faultkind.Kill
 }
 
 // generates reports whether a generator takes part, whatever the fields of its faults are.
 func (a *Allowance) generates(g *generator) bool {
 	lacksTargets := g.needs != nil && !g.needs(a.shape)
-	if lacksTargets || g.kind == "rollback" && a.excludedBy["upgrade"] != "" { // there would be nothing to roll back
+	// There would be nothing to roll back.
+	if lacksTargets || g.kind == faultkind.Rollback && a.excludedBy[faultkind.Upgrade] != "" {
 		return false
 	}
 	if g.requested {
 		return a.excludedBy[g.kind] == ""
 	}
 	return a.permits(g.kind)
+}
+
+// standsInFor has the kinds whose generators draw a reaction if the shape lacks names: see [generator.withoutNames].
+var standsInFor = map[Reaction]faultkind.ID{
+	ThenInterrupt: faultkind.Point, ThenLoss: faultkind.Mute, ThenBuggify: faultkind.Buggify,
 }
 
 // Allows reports whether the profile may draw faults of this kind, and the shape has the names in it. [Plan.Check] checks
@@ -108,12 +117,12 @@ func (a Allowance) Allows(fault Fault) bool {
 	drawn = drawn || slices.Contains(a.Kinds(), kind)
 	switch f := fault.(type) {
 	case React:
-		replaced := map[string]string{"interrupt": "point", "loss": "mute", "buggify": "buggify"}[f.Then] // see withoutNames
-		drawn = drawn || f.Then == "clientcrash" && a.permits(kind) && slices.Contains(a.Kinds(), f.Then)
+		replaced := standsInFor[f.Then]
+		drawn = drawn || f.Then == ThenClientCrash && a.permits(kind) && slices.Contains(a.Kinds(), faultkind.ClientCrash)
 		standsIn := slices.ContainsFunc(a.profile.generators, func(g generator) bool { return g.kind == replaced && a.generates(&g) })
 		return (drawn || standsIn && a.permits(kind)) && f.check(s) == nil && a.permitsReaction(f.Then)
 	case Place:
-		return drawn && !a.Excludes(f.Then)
+		return drawn && !a.Excludes(f.then())
 	case Point:
 		return drawn && a.exclusionOf(f) == "" && f.check(s) == nil
 	case Buggify:
@@ -126,29 +135,29 @@ func (a Allowance) Allows(fault Fault) bool {
 	return drawn
 }
 
-// exclusionOf returns the entry of [Shape.Without] that rules out what a fault does, or "". How the fault is aimed does not
+// exclusionOf returns the kind in [Shape.Without] that rules out what a fault does, or "". How the fault is aimed does not
 // matter here, since shrinking changes that: it replaces a rate of losses by a place, for example.
-func (a *Allowance) exclusionOf(fault Fault) string {
+func (a *Allowance) exclusionOf(fault Fault) faultkind.ID {
 	if a.excludedBy == nil {
 		return ""
 	}
-	if Waits(Entry{Fault: fault}) > 0 && a.Excludes("outage") { // it takes minutes too
-		return a.excludedBy["outage"]
+	if Waits(Entry{Fault: fault}) > 0 && a.Excludes(faultkind.Outage) { // it takes minutes too
+		return a.excludedBy[faultkind.Outage]
 	}
-	effects := []string{KindOf(fault)}
+	effects := []faultkind.ID{KindOf(fault)}
 	switch f := fault.(type) {
 	case Point:
-		if a.permitsAtPoint(f.Then) {
-			return a.excludedBy["point"]
+		if a.permitsAtPoint(f.then()) {
+			return a.excludedBy[faultkind.Point]
 		}
-		effects = []string{f.Then, "point"}
+		effects = []faultkind.ID{f.then(), faultkind.Point}
 	case Place:
-		if interrupts(f.Then) {
+		if interrupts(f.then()) {
 			return a.exclusionOf(Point{Then: f.Then})
 		}
-		effects = []string{f.Then}
+		effects = []faultkind.ID{f.then()}
 	case Outage:
-		effects = []string{f.Then, "outage"}
+		effects = []faultkind.ID{f.Then, faultkind.Outage}
 	case React:
 		if reaction := findReaction(f.Then); reaction != nil {
 			effects = reaction.kinds
@@ -164,12 +173,14 @@ func (a *Allowance) exclusionOf(fault Fault) string {
 
 // interrupts reports whether a kind of fault stops a handler in the middle if it is aimed at an operation, as otherwise
 // only a [Point] does.
-func interrupts(kind string) bool { return kind == "crash" || kind == "kill" || kind == "pause" }
+func interrupts(kind faultkind.ID) bool {
+	return kind == faultkind.Crash || kind == faultkind.Kill || kind == faultkind.Pause
+}
 
 // permitsAsPart reports whether a kind that is permitted consists of faults of another one. A test with only crash loops
 // must survive each of their crashes.
-func (a *Allowance) permitsAsPart(kind string) bool {
-	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.traits.part == kind && a.permits(k.ID) })
+func (a *Allowance) permitsAsPart(kind faultkind.ID) bool {
+	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.traits.part == kind && a.permits(k.id) })
 }
 
 // Limit is [Limit], and also leaves out the entries that have an excluded effect.
@@ -184,7 +195,7 @@ func (a Allowance) Limit(p Plan) Plan {
 // such a plan, since a test may have one of its own.
 func (a Allowance) CheckEffects(p Plan) error {
 	for _, e := range p {
-		name := a.exclusionOf(e.Fault)
+		name := string(a.exclusionOf(e.Fault))
 		if name == "" {
 			continue
 		}

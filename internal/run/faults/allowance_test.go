@@ -12,14 +12,14 @@ import (
 )
 
 // effectsIn returns the kinds that some plans of a profile have, and what their points do.
-func effectsIn(profile string, shape faults.Shape) []string {
+func effectsIn(profile faults.ProfileID, shape faults.Shape) []string {
 	p, _ := faults.FindProfile(profile)
 	shape.Nodes, shape.Span, shape.Points = 5, 5*time.Second, []string{"here"}
 	shape.Without = append(slices.Clip(shape.Without), "react")
 	var found []string
 	for seed := range choice.Seed(40) {
 		for _, e := range p.Draw(seed, shape) {
-			name := faults.KindOf(e.Fault)
+			name := string(faults.KindOf(e.Fault))
 			if point, ok := e.Fault.(faults.Point); ok {
 				name += ":" + point.Then
 			}
@@ -32,7 +32,7 @@ func effectsIn(profile string, shape faults.Shape) []string {
 
 func TestWithoutExcludesAnEffectOfAnyKind(t *testing.T) {
 	for _, c := range []struct {
-		profile string
+		profile faults.ProfileID
 		shape   faults.Shape
 		want    string
 	}{

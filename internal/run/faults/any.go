@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -18,25 +19,25 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		namesClient := slices.ContainsFunc(k.Parameters, func(p Parameter) bool { return p.ID == "client" })
-		if onlyReacts(k.ID) || namesClient { // a shape need not have the names of its clients
+		if onlyReacts(k.id) || namesClient { // a shape need not have the names of its clients
 			return true
 		}
-		if k.ID == "outage" || k.ID == "longvalues" { // only the default search has controls for them
+		if k.id == faultkind.Outage || k.id == faultkind.LongValues { // only the default search has controls for them
 			return true
 		}
 		if k.traits.onRequest {
-			return !a.permits(k.ID)
+			return !a.permits(k.id)
 		}
-		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.ID })
-		if k.ID == "api" && !hasAPI(s) || k.ID == "action" {
+		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.id })
+		if k.id == faultkind.API && !hasAPI(s) || k.id == faultkind.Action {
 			return true
 		}
-		return ofPrograms && len(s.having(0)) == 0 || k.traits.relative != "" && !a.permits(k.ID) ||
-			k.ID == "place" // only a run tells which places there are
+		return ofPrograms && len(s.having(0)) == 0 || k.traits.relative != "" && !a.permits(k.id) ||
+			k.id == faultkind.Place // only a run tells which places there are
 	})
 	for range d.N(9) {
 		kind := kinds[d.N(uint64(len(kinds)))]
-		if a.Excludes(kind.ID) {
+		if a.Excludes(kind.id) {
 			continue
 		}
 		fault := reflect.New(reflect.TypeOf(kind.sample)).Elem()
@@ -48,8 +49,8 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 			}
 		}
 		e := Entry{At: time.Duration(d.N(uint64(s.Span))), For: time.Duration(d.N(uint64(s.Span))), Fault: fault.Interface().(Fault)}
-		if point, ok := e.Fault.(Point); ok && point.Then == "kill" && !a.permits("kill") {
-			point.Then = "crash"
+		if point, ok := e.Fault.(Point); ok && point.then() == faultkind.Kill && !a.permits(faultkind.Kill) {
+			point.Then = string(faultkind.Crash)
 			e.Fault = point
 		}
 		if stop, ok := e.Fault.(Stop); ok && a.avoidsKills() {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
@@ -72,7 +73,7 @@ func (f API) inject(in *Injector) func() {
 	})
 }
 
-var apiFailures = generator{kind: "api", max: 4, needs: hasAPI, make: func(d *draw) Fault {
+var apiFailures = generator{kind: faultkind.API, max: 4, needs: hasAPI, make: func(d *draw) Fault {
 	// A request that took effect without an answer is the case that clients most often get wrong.
 	failures := []string{"unanswered", "unanswered", "slow", "503", "429"}
 	f := API{Node: d.shape.APIs[d.N(uint64(len(d.shape.APIs)))], Then: failures[d.N(uint64(len(failures)))]}

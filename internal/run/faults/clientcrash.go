@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/choice"
 )
@@ -24,7 +25,7 @@ func (f ClientCrash) inject(in *Injector) func() {
 }
 
 func (ClientCrash) generator() generator {
-	return generator{kind: "clientcrash", needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes}
+	return generator{kind: faultkind.ClientCrash, needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes}
 }
 
 func (d *draw) clientCrash() Fault { return ClientCrash{among(d, d.shape.Clients...)} }
@@ -34,8 +35,8 @@ func (d *draw) clientCrashes() (plan Plan) {
 	for range d.N(3) {
 		plan = append(plan, Entry{At: d.between(0, d.shape.Span*9/10), For: d.moment(), Fault: d.clientCrash()})
 	}
-	if d.allowed.permits("react") && d.N(4) > 0 {
-		f := d.reactToAll("clientcrash", "all")
+	if d.allowed.permits(faultkind.React) && d.N(4) > 0 {
+		f := d.reactToAll(ThenClientCrash, OnAll)
 		f.Clients, f.Rate, f.Lasts = d.shape.Clients, 5*choice.Percent<<d.N(4), d.partOfSpan(16<<(2*d.N(3)))
 		plan = append(plan, Entry{Fault: f})
 	}
@@ -47,7 +48,7 @@ func (r *rule) crashInOperations() (heal func()) {
 	w := r.in.world
 	draws := make(map[string]*choice.Stream)
 	for _, name := range r.Clients {
-		draws[name] = choice.NewStream(w.Choices(), watch.StrikeDomain, r.Then+" "+strconv.Itoa(r.Pick)+": "+name)
+		draws[name] = choice.NewStream(w.Choices(), watch.StrikeDomain, string(r.Then)+" "+strconv.Itoa(r.Pick)+": "+name)
 	}
 	return w.Intercept(engine.Invoked, engine.InterceptorFunc(func(e engine.Event) bool {
 		draw := draws[e.Actor.Name]

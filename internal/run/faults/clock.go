@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -79,5 +80,5 @@ func (f ClockFreeze) inject(in *Injector) func() {
 	adjust := func(how func(c *clock.Clock, now time.Duration)) func() {
 		return func() { in.world.AdjustClock(f.Node, how) }
 	}
-	return in.hold("freeze", f.Node, adjust((*clock.Clock).Freeze), adjust((*clock.Clock).Thaw))
+	return in.hold(faultkind.ClockFreeze, f.Node, adjust((*clock.Clock).Freeze), adjust((*clock.Clock).Thaw))
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -48,7 +49,7 @@ func (ClockStep) generator() generator { return clockSteps(false) }
 
 // clockSteps returns the generator of steps. If it is requested, each shape gets them as if its With had them.
 func clockSteps(requested bool) generator {
-	return generator{kind: "clockstep", requested: requested, series: (*draw).steps, make: func(d *draw) Fault {
+	return generator{kind: faultkind.ClockStep, requested: requested, series: (*draw).steps, make: func(d *draw) Fault {
 		return ClockStep{d.node(), d.step()}
 	}}
 }

@@ -8,7 +8,7 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-func stepsOf(profile string, s faults.Shape) (steps []time.Duration) {
+func stepsOf(profile faults.ProfileID, s faults.Shape) (steps []time.Duration) {
 	p, _ := faults.FindProfile(profile)
 	for seed := range choice.Seed(100) {
 		for _, e := range p.Draw(seed, s) {

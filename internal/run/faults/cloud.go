@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/sim"
@@ -75,10 +76,10 @@ func (f Blackhole) inject(in *Injector) func() {
 
 // cloudGenerators are used only by the profile "cloud", or if [Shape.With] has their kinds.
 var cloudGenerators = []generator{
-	{kind: "newaddress", requested: true, needs: hasConnections, make: (*draw).newAddress, series: (*draw).newAddresses},
-	{kind: "nxdomain", requested: true, needs: hasConnections, make: (*draw).nxDomain, series: (*draw).nxDomains},
-	{kind: "blackhole", requested: true, needs: hasConnections, make: (*draw).blackhole, series: (*draw).blackholes},
-	{kind: "failover", requested: true, needs: hasDatabases, make: (*draw).failover, series: (*draw).failovers},
+	{kind: faultkind.NewAddress, requested: true, needs: hasConnections, make: (*draw).newAddress, series: (*draw).newAddresses},
+	{kind: faultkind.NXDomain, requested: true, needs: hasConnections, make: (*draw).nxDomain, series: (*draw).nxDomains},
+	{kind: faultkind.Blackhole, requested: true, needs: hasConnections, make: (*draw).blackhole, series: (*draw).blackholes},
+	{kind: faultkind.Failover, requested: true, needs: hasDatabases, make: (*draw).failover, series: (*draw).failovers},
 }
 
 // cloudRestarts take servers down, which new addresses and missing names need. They are few, because a restart also
@@ -96,7 +97,7 @@ func atMost(n uint64, g generator) generator {
 	limited.series = func(d *draw) (plan Plan) {
 		for range d.N(n + 1) {
 			e := g.entry(d)
-			if g.kind == "place" { // nobody knows when its operation comes
+			if g.kind == faultkind.Place { // nobody knows when its operation comes
 				e.For = 0
 			}
 			if e.Fault != nil {
@@ -118,7 +119,7 @@ func (p Profile) withCloud(a *Allowance) Profile {
 			continue
 		}
 		p.generators = append(slices.Clip(p.generators), g)
-		needsRestarts := g.kind == "newaddress" || g.kind == "nxdomain"
+		needsRestarts := g.kind == faultkind.NewAddress || g.kind == faultkind.NXDomain
 		if needsRestarts && !slices.ContainsFunc(cloudRestarts, has) {
 			p.generators = append(p.generators, cloudRestarts...)
 		}

@@ -18,7 +18,7 @@ func kindsDrawnBy(t *testing.T, p faults.Profile, s faults.Shape) map[string]boo
 			t.Fatalf("%s, seed %d: %v", p.ID, seed, err)
 		}
 		for _, e := range plan {
-			drawn[faults.KindOf(e.Fault)] = true
+			drawn[string(faults.KindOf(e.Fault))] = true
 			if place, ok := e.Fault.(faults.Place); ok {
 				drawn[place.Then] = true
 			}

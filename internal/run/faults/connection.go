@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/sim"
@@ -89,14 +90,14 @@ func (f Lookup) inject(in *Injector) func() {
 // had them.
 func connectionGenerators(requested bool) []generator {
 	return []generator{
-		{kind: "reset", max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
-		{kind: "stall", max: 3, requested: requested, make: func(d *draw) Fault {
+		{kind: faultkind.Reset, max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
+		{kind: faultkind.Stall, max: 3, requested: requested, make: func(d *draw) Fault {
 			if d.shape.MaxDelay > 0 && !d.shape.Connections { // without TCP, it would add to the other delays of a message
 				return nil
 			}
 			return Stall(d.reset())
 		}},
-		{kind: "lookup", max: 2, requested: requested, needs: hasConnections, make: func(d *draw) Fault {
+		{kind: faultkind.Lookup, max: 2, requested: requested, needs: hasConnections, make: func(d *draw) Fault {
 			return Lookup{d.victims(), d.N(4) == 1}
 		}},
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -97,14 +98,14 @@ func (f DBRestart) inject(in *Injector) func() {
 }
 
 var databaseGenerators = []generator{
-	{kind: "dbcommit", max: 6, needs: hasDatabases, make: func(d *draw) Fault {
+	{kind: faultkind.DBCommit, max: 6, needs: hasDatabases, make: func(d *draw) Fault {
 		return DBCommit{Node: d.database(), When: []string{"after", "before", "after"}[d.N(3)], Times: int(1 + d.N(3))}
 	}},
-	{kind: "dbslow", max: 2, needs: hasDatabases, make: func(d *draw) Fault {
+	{kind: faultkind.DBSlow, max: 2, needs: hasDatabases, make: func(d *draw) Fault {
 		return DBSlow{d.database(), d.upTo(choice.Always), Duration(5 * time.Millisecond << d.N(10))}
 	}},
-	{kind: "dbfull", max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
-	{kind: "dbrestart", max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBRestart{d.database()} }},
+	{kind: faultkind.DBFull, max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
+	{kind: faultkind.DBRestart, max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBRestart{d.database()} }},
 }
 
 func (d *draw) database() sim.NodeID { return d.shape.Databases[d.N(uint64(len(d.shape.Databases)))] }

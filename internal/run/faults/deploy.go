@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/sim"
@@ -55,7 +56,7 @@ func (f Upgrade) describe(verb string) string {
 }
 
 func (f Stop) inject(in *Injector) func() {
-	return in.hold("stop", f.Node,
+	return in.hold(faultkind.Stop, f.Node,
 		func() { life.Of(in.world, f.Node).Stop(time.Duration(f.Grace)) },
 		func() { in.restart(f.Node) })
 }

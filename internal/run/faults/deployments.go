@@ -4,10 +4,11 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
-var stops = generator{kind: "stop", max: 2, needs: hasVersions, make: func(d *draw) Fault {
+var stops = generator{kind: faultkind.Stop, max: 2, needs: hasVersions, make: func(d *draw) Fault {
 	programs := d.shape.having(0)
 	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
 	f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
@@ -19,13 +20,13 @@ var stops = generator{kind: "stop", max: 2, needs: hasVersions, make: func(d *dr
 
 // avoidsKills reports whether grace periods are as long as they can be.
 func (a *Allowance) avoidsKills() bool {
-	return a.Excludes("kill") || a.Excludes("crash") && !a.requests("kill")
+	return a.Excludes(faultkind.Kill) || a.Excludes(faultkind.Crash) && !a.requests(faultkind.Kill)
 }
 
 // fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
 const fullGrace = Duration(30 * time.Second)
 
-var upgrades = generator{kind: "upgrade", needs: hasVersions, series: (*draw).deployment, make: func(d *draw) Fault {
+var upgrades = generator{kind: faultkind.Upgrade, needs: hasVersions, series: (*draw).deployment, make: func(d *draw) Fault {
 	if nodes := d.shape.having(1); len(nodes) > 0 {
 		return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
 	}
@@ -36,7 +37,7 @@ var upgrades = generator{kind: "upgrade", needs: hasVersions, series: (*draw).de
 var deployGenerators = []generator{
 	stops,
 	upgrades,
-	{kind: "rollback", needs: hasVersions, make: func(d *draw) Fault {
+	{kind: faultkind.Rollback, needs: hasVersions, make: func(d *draw) Fault {
 		if nodes := d.shape.having(1); len(nodes) > 0 {
 			return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))
 		}
@@ -68,7 +69,7 @@ func (d *draw) deployment() (plan Plan) {
 	if last := waves[newest-1]; d.N(3) == 1 {
 		waves[newest-1] = last[:1+d.N(uint64(max(len(last)-1, 1)))]
 	}
-	if d.N(3) == 1 && !d.allowed.Excludes("rollback") {
+	if d.N(3) == 1 && !d.allowed.Excludes(faultkind.Rollback) {
 		waves = append(waves, d.shuffled(waves[newest-1]))
 	}
 	at := d.between(0, d.shape.Span/3)

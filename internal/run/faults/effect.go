@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/envelope"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
 )
@@ -64,13 +66,13 @@ func (in *Injector) NotInjected() Plan {
 }
 
 // Occurred returns the kind of each fault that has had an effect. One that is aimed or that reacts counts as what it does.
-func (in *Injector) Occurred() (kinds []string) {
+func (in *Injector) Occurred() (kinds []faultkind.ID) {
 	add := func(fault Fault) {
 		switch f := fault.(type) {
 		case Place:
-			kinds = append(kinds, f.Then)
+			kinds = append(kinds, f.then())
 		case Point:
-			kinds = append(kinds, f.Then)
+			kinds = append(kinds, f.then())
 		case React, Buggify, LongValues, Steady, Cue: // the first two are counted by their strikes, and the others harm nothing
 		default:
 			kinds = append(kinds, KindOf(f))
@@ -122,10 +124,10 @@ func aimsAt(fault Fault, kinds, points []string) bool {
 }
 
 func (f *Place) aimsAt(kinds, points []string) bool {
-	switch f.Operation {
-	case "message", "incoming":
+	switch f.op() {
+	case opkind.Message, opkind.Incoming:
 		return slices.ContainsFunc(kinds, envelope.ParseKind(f.In).Is)
-	case "point":
+	case opkind.Point:
 		return slices.Contains(points, f.In)
 	}
 	return false

@@ -5,26 +5,27 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
 var networkGenerators = []generator{
-	{kind: "partition", max: 3, make: func(d *draw) Fault {
+	{kind: faultkind.Partition, max: 3, make: func(d *draw) Fault {
 		if d.shape.Nodes < 2 {
 			return nil
 		}
 		a, b := d.split(0)
 		return Partition{Groups: [][]sim.NodeID{a, b}}
 	}},
-	{kind: "isolate", max: 3, make: func(d *draw) Fault {
+	{kind: faultkind.Isolate, max: 3, make: func(d *draw) Fault {
 		if d.shape.Nodes < 2 {
 			return nil
 		}
 		return Isolate{d.node()}
 	}},
-	{kind: "oneway", max: 3, make: func(d *draw) Fault {
+	{kind: faultkind.OneWay, max: 3, make: func(d *draw) Fault {
 		if d.shape.Nodes < 2 {
 			return nil
 		}
@@ -35,7 +36,7 @@ var networkGenerators = []generator{
 			return OneWay{From: others, To: []sim.NodeID{node}}
 		}
 	}},
-	{kind: "bridge", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.Bridge, max: 1, make: func(d *draw) Fault {
 		if d.shape.Nodes < 3 {
 			return nil
 		}
@@ -43,39 +44,39 @@ var networkGenerators = []generator{
 		left, right := d.split(node)
 		return Bridge{left, right, node}
 	}},
-	{kind: "ring", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.Ring, max: 1, make: func(d *draw) Fault {
 		if d.shape.Nodes < 4 {
 			return nil
 		}
 		return Ring{d.others(0)}
 	}},
-	{kind: "mute", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Mute, max: 2, make: func(d *draw) Fault {
 		if len(d.shape.Kinds) == 0 {
 			return nil
 		}
 		return Mute{d.node(), []string{d.messageKind()}}
 	}},
-	{kind: "loss", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Loss, max: 2, make: func(d *draw) Fault {
 		rate, kinds := d.messages(20 * choice.Percent)
 		return Loss{rate, kinds}
 	}},
-	{kind: "duplicate", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Duplicate, max: 2, make: func(d *draw) Fault {
 		rate, kinds := d.messages(30 * choice.Percent)
 		return Duplicate{rate, kinds}
 	}},
-	{kind: "corrupt", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.Corrupt, max: 1, make: func(d *draw) Fault {
 		rate, kinds := d.messages(10 * choice.Percent)
 		return Corrupt{rate, kinds}
 	}},
-	{kind: "reorder", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Reorder, max: 2, make: func(d *draw) Fault {
 		rate, kinds := d.messages(40 * choice.Percent)
 		return Reorder{rate, kinds}
 	}},
-	{kind: "delay", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Delay, max: 2, make: func(d *draw) Fault {
 		rate, kinds := d.messages(20 * choice.Percent)
 		return Delay{rate, Duration(d.between(10*time.Millisecond, time.Second)), kinds}
 	}},
-	{kind: "clog", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.Clog, max: 2, make: func(d *draw) Fault {
 		from := d.node()
 		others := d.others(from)
 		if len(others) == 0 {
@@ -83,15 +84,15 @@ var networkGenerators = []generator{
 		}
 		return Clog{From: from, To: others[d.N(uint64(len(others)))]}
 	}},
-	{kind: "bandwidth", max: 1, make: func(d *draw) Fault { return Bandwidth{1000 * int64(20+d.N(981))} }},
-	{kind: "latency", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.Bandwidth, max: 1, make: func(d *draw) Fault { return Bandwidth{1000 * int64(20+d.N(981))} }},
+	{kind: faultkind.Latency, max: 1, make: func(d *draw) Fault {
 		f := Latency{Model: d.latency()}
 		if d.shape.Nodes > 1 && d.N(2) == 1 { // a distant region
 			f.From, f.To = d.split(0)
 		}
 		return f
 	}},
-	{kind: "ordered", each: wholeCluster, make: func(*draw) Fault { return Ordered{} }},
+	{kind: faultkind.Ordered, each: wholeCluster, make: func(*draw) Fault { return Ordered{} }},
 }
 
 // latency draws a latency with a typical value of 1 to 60 milliseconds: from a
@@ -110,16 +111,16 @@ func (d *draw) latency() network.Latency {
 	}
 }
 
-var powerLoss = generator{kind: "powerloss", each: wholeCluster, make: func(d *draw) Fault {
+var powerLoss = generator{kind: faultkind.PowerLoss, each: wholeCluster, make: func(d *draw) Fault {
 	return PowerLoss{Lose: d.upTo(choice.Always), Tear: d.upTo(choice.Always / 2), Reorder: d.N(2) == 1}
 }}
 
-var pauses = generator{kind: "pause", max: 3, make: func(d *draw) Fault { return Pause{d.node()} }}
+var pauses = generator{kind: faultkind.Pause, max: 3, make: func(d *draw) Fault { return Pause{d.node()} }}
 
 var crashGenerators = []generator{
-	{kind: "crash", max: 6, make: func(d *draw) Fault { return Crash{d.victims()} }},
-	{kind: "point", max: 4, make: func(d *draw) Fault {
-		f := Point{Node: d.node(), Times: int(1 + d.N(4)*d.N(4)), Then: pointActions[d.N(2)]}
+	{kind: faultkind.Crash, max: 6, make: func(d *draw) Fault { return Crash{d.victims()} }},
+	{kind: faultkind.Point, max: 4, make: func(d *draw) Fault {
+		f := Point{Node: d.node(), Times: int(1 + d.N(4)*d.N(4)), Then: string(pointActions[d.N(2)])}
 		switch messages := len(d.shape.Kinds); {
 		case messages+len(d.shape.Points) == 0:
 			return nil
@@ -134,28 +135,28 @@ var crashGenerators = []generator{
 	}},
 	powerLoss,
 	pauses,
-	{kind: "crashloop", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.CrashLoop, max: 1, make: func(d *draw) Fault {
 		up := []time.Duration{20, 200, 1000}[d.N(3)] * time.Millisecond
 		return CrashLoop{d.node(), Duration(d.between(time.Millisecond, up)), Duration(d.between(time.Millisecond, 200*time.Millisecond))}
 	}},
-	{kind: "slow", max: 1, make: func(d *draw) Fault {
+	{kind: faultkind.Slow, max: 1, make: func(d *draw) Fault {
 		return Slow{d.node(), Duration(10 * time.Microsecond * time.Duration(1+d.N(200)))}
 	}},
 }
 
-var buggified = generator{kind: "buggify", each: eachAlternative, make: func(d *draw) Fault {
+var buggified = generator{kind: faultkind.Buggify, each: eachAlternative, make: func(d *draw) Fault {
 	return Buggify{d.shape.Alternatives[d.index], d.upTo(50 * choice.Percent)}
 }}
 
 var diskGenerators = []generator{
-	{kind: "diskslow", max: 2, make: func(d *draw) Fault {
+	{kind: faultkind.DiskSlow, max: 2, make: func(d *draw) Fault {
 		return DiskSlow{d.node(), Duration(d.between(time.Millisecond, 50*time.Millisecond))}
 	}},
-	{kind: "syncfailure", max: 2, make: func(d *draw) Fault { return SyncFailure{d.node(), d.upTo(20 * choice.Percent)} }},
-	{kind: "diskfull", max: 1, make: func(d *draw) Fault { return DiskFull{d.node()} }},
-	{kind: "bitrot", max: 1, make: damaging(func(d *draw) Fault { return BitRot{Node: d.badDisk, Rate: d.upTo(choice.Percent)} })},
-	{kind: "unreadable", max: 1, make: damaging(func(d *draw) Fault { return Unreadable{d.badDisk, d.upTo(choice.Percent)} })},
-	{kind: "misdirect", max: 1, make: damaging(func(d *draw) Fault { return Misdirect{d.badDisk, d.upTo(5 * choice.Percent)} })},
+	{kind: faultkind.SyncFailure, max: 2, make: func(d *draw) Fault { return SyncFailure{d.node(), d.upTo(20 * choice.Percent)} }},
+	{kind: faultkind.DiskFull, max: 1, make: func(d *draw) Fault { return DiskFull{d.node()} }},
+	{kind: faultkind.BitRot, max: 1, make: damaging(func(d *draw) Fault { return BitRot{Node: d.badDisk, Rate: d.upTo(choice.Percent)} })},
+	{kind: faultkind.Unreadable, max: 1, make: damaging(func(d *draw) Fault { return Unreadable{d.badDisk, d.upTo(choice.Percent)} })},
+	{kind: faultkind.Misdirect, max: 1, make: damaging(func(d *draw) Fault { return Misdirect{d.badDisk, d.upTo(5 * choice.Percent)} })},
 }
 
 // damaging makes no fault if the cluster needs the disks of all nodes.
@@ -169,9 +170,9 @@ func damaging(make func(d *draw) Fault) func(d *draw) Fault {
 }
 
 var clockGenerators = []generator{
-	{kind: "clockjump", max: 2, make: func(d *draw) Fault { return ClockJump{d.node(), d.offset()} }},
-	{kind: "clockoffset", each: eachNode, make: func(d *draw) Fault { return ClockOffset{d.self(), d.offset()} }},
-	{kind: "clockdrift", each: eachNode, make: func(d *draw) Fault {
+	{kind: faultkind.ClockJump, max: 2, make: func(d *draw) Fault { return ClockJump{d.node(), d.offset()} }},
+	{kind: faultkind.ClockOffset, each: eachNode, make: func(d *draw) Fault { return ClockOffset{d.self(), d.offset()} }},
+	{kind: faultkind.ClockDrift, each: eachNode, make: func(d *draw) Fault {
 		most := cmp.Or(d.shape.MaxDrift, DefaultMaxDrift)
 		steps := min(most, 100)
 		ppm := most * (1 + int(d.N(uint64(steps)))) / steps
@@ -180,7 +181,7 @@ var clockGenerators = []generator{
 		}
 		return ClockDrift{d.self(), ppm}
 	}},
-	{kind: "clockfreeze", each: eachNode, make: func(d *draw) Fault { return ClockFreeze{d.self()} }},
+	{kind: faultkind.ClockFreeze, each: eachNode, make: func(d *draw) Fault { return ClockFreeze{d.self()} }},
 }
 
 // offset draws the offset of a wall clock.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
@@ -33,7 +34,7 @@ func (f Hold) inject(in *Injector) func() {
 	hit := in.awaitHit()
 	release := in.ends + time.Duration(f.Late)
 	return watch.AtMessages(in.world, func(p *engine.Operation) {
-		onLink := p.Op == "message" && p.Node == int(f.From) && p.Peer == int(f.To)
+		onLink := p.Op == opkind.Message && p.Node == int(f.From) && p.Peer == int(f.To)
 		if onLink && p.Fate == (simnet.Fate{}) && p.Now < release {
 			p.Fate.Late = release - p.Now
 			hit()

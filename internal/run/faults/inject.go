@@ -7,6 +7,8 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record"
@@ -69,7 +71,7 @@ func anyOf(sets []*linkSet) linkSet {
 
 type diskCondition struct {
 	apply  func(*storage.Conditions)
-	failed func(class string) // see failCalls; may be nil
+	failed func(class opkind.ID) // see failCalls; may be nil
 }
 
 // Inject schedules the faults of plan on nodes, which must be the nodes 1 to n
@@ -121,7 +123,7 @@ func (in *Injector) schedule(i int) {
 		}
 	}
 	kind := KindOf(e.Fault)
-	if kind == "pause" || kind == "clientpause" || e.At > w.Now() { // only a node that has booted can be paused
+	if kind == faultkind.Pause || kind == faultkind.ClientPause || e.At > w.Now() { // only a node that has booted can be paused
 		w.At(e.At, func() { in.begin(i) })
 	} else {
 		in.begin(i)
@@ -151,7 +153,7 @@ func (in *Injector) begin(i int) {
 	_, place := e.Fault.(Place)
 	in.effects[i].begun = !point && !place
 	kind := KindOf(e.Fault)
-	in.counts[KindOf(in.given[i].Fault)]++
+	in.count(KindOf(in.given[i].Fault))
 	if len(in.world.Clients()) > 0 && in.world.ClientsFinished() {
 		in.late++
 	}
@@ -195,11 +197,11 @@ func (in *Injector) Late() int { return in.late }
 const Heal = engine.Heal
 
 // note records that a fault begins. It returns the event, if the run has a trace, and a function that records its end.
-func (in *Injector) note(kind string, e Entry) (event uint64, ended func()) {
+func (in *Injector) note(kind faultkind.ID, e Entry) (event uint64, ended func()) {
 	if in.world.Trace() == nil {
-		return 0, in.world.NoteFault(kind, "")
+		return 0, in.world.NoteFault(string(kind), "")
 	}
-	ended = in.world.NoteFault(kind, in.named(e.Fault.String()))
+	ended = in.world.NoteFault(string(kind), in.named(e.Fault.String()))
 	return record.Of(in.world).NoteInjection(e), ended
 }
 
@@ -207,12 +209,15 @@ func (in *Injector) note(kind string, e Entry) (event uint64, ended func()) {
 func (in *Injector) named(text string) string { return prose.NameNodes(text, in.nodes, in.world.Name) }
 
 // IgnoredSyncs reports whether disks may have ignored syncs so far.
-func (in *Injector) IgnoredSyncs() bool { return in.counts["syncignored"] > 0 }
+func (in *Injector) IgnoredSyncs() bool { return in.counts[string(faultkind.SyncIgnored)] > 0 }
 
 // DamagedDisks returns the nodes whose synced data may have been damaged so far.
 func (in *Injector) DamagedDisks() []sim.NodeID { return in.damaged }
 
-// Injected returns how many faults of each kind were injected.
+// count notes that a fault was injected.
+func (in *Injector) count(kind faultkind.ID) { in.counts[string(kind)]++ }
+
+// Injected returns how many faults of each kind were injected. Its keys are strings, since users get this map.
 func (in *Injector) Injected() map[string]int { return in.counts }
 
 // Heal ends all faults, and no other faults of the plan begin. Only nodes
@@ -233,7 +238,7 @@ func (in *Injector) Heal(core []sim.NodeID) {
 		switch {
 		case outside(node) && !in.world.Up(node):
 			down = append(down, node)
-		case outside(node) && in.held[holding{"pause", node}] > 0:
+		case outside(node) && in.held[holding{faultkind.Pause, node}] > 0:
 			paused = append(paused, node)
 		}
 	}
@@ -306,9 +311,9 @@ func (in *Injector) Risk(node sim.NodeID) int {
 	}
 }
 
-// hold keeps a node in a state, such as crashed. The first fault that does so
+// hold keeps a node in the state of a kind of fault, such as crashed. The first fault that does so
 // calls begin, and the last one that ends calls end.
-func (in *Injector) hold(state string, node sim.NodeID, begin, end func()) (heal func()) {
+func (in *Injector) hold(state faultkind.ID, node sim.NodeID, begin, end func()) (heal func()) {
 	key := holding{state, node}
 	if in.held[key]++; in.held[key] == 1 {
 		begin()
@@ -324,7 +329,7 @@ func (in *Injector) hold(state string, node sim.NodeID, begin, end func()) (heal
 
 // A holding is a node and a state that faults keep it in.
 type holding struct {
-	state string
+	state faultkind.ID
 	node  sim.NodeID
 }
 

@@ -432,7 +432,7 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 			if !ok {
 				t.Fatal("effects has no entry for this kind")
 			}
-			if got := faults.KindOf(effect.fault); got != kind.ID {
+			if got := faults.KindOf(effect.fault); string(got) != kind.ID {
 				t.Fatalf("effects has a %s for this kind", got)
 			}
 			plan := effect.plan(effect.fault)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 	"seedbed.example/storage"
@@ -46,15 +47,15 @@ func describeFailures(calls string, node sim.NodeID, rate choice.Rate, once bool
 }
 
 func (f ReadError) inject(in *Injector) func() {
-	return in.failCalls(f.Node, f.Once, []string{"read"}, func(c *storage.Conditions) {
+	return in.failCalls(f.Node, f.Once, []opkind.ID{opkind.Read}, func(c *storage.Conditions) {
 		c.ReadFailure = max(c.ReadFailure, f.Rate)
 	})
 }
 
 func (f WriteError) inject(in *Injector) func() {
-	classes := []string{"write"}
+	classes := []opkind.ID{opkind.Write}
 	if f.Metadata {
-		classes = append(classes, "metadata")
+		classes = append(classes, opkind.Metadata)
 	}
 	return in.failCalls(f.Node, f.Once, classes, func(c *storage.Conditions) {
 		if c.WriteFailure = max(c.WriteFailure, f.Rate); f.Metadata {
@@ -64,18 +65,18 @@ func (f WriteError) inject(in *Injector) func() {
 }
 
 // failCalls is changeDisk for conditions that make some classes of operations fail: see [vfs.Disk].
-func (in *Injector) failCalls(node sim.NodeID, once bool, classes []string, apply func(*storage.Conditions)) func() {
+func (in *Injector) failCalls(node sim.NodeID, once bool, classes []opkind.ID, apply func(*storage.Conditions)) func() {
 	effect := &in.effects[in.current]
 	heal := in.changeDisk(node, apply)
 	effect.waits = true
-	in.disks[node][len(in.disks[node])-1].failed = func(class string) {
+	in.disks[node][len(in.disks[node])-1].failed = func(class opkind.ID) {
 		if slices.Contains(classes, class) {
 			if effect.waits = false; once {
 				heal()
 			}
 		}
 	}
-	in.world.Disk(node).OnFailure(func(class string) {
+	in.world.Disk(node).OnFailure(func(class opkind.ID) {
 		for _, c := range slices.Clone(in.disks[node]) {
 			if c.failed != nil {
 				c.failed(class)

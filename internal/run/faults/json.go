@@ -12,13 +12,14 @@ import (
 	"seedbed.example/internal/base/duration"
 	"seedbed.example/internal/base/jsonfile"
 	"seedbed.example/internal/base/textfile"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A wireEntry has the JSON fields that all entries share.
 type wireEntry struct {
-	At    string `json:"at"`
-	For   string `json:"for,omitempty"`
-	Fault string `json:"fault"`
+	At    string       `json:"at"`
+	For   string       `json:"for,omitempty"`
+	Fault faultkind.ID `json:"fault"`
 }
 
 // MarshalJSON writes the entry as one object with the fields of the fault:
@@ -76,7 +77,7 @@ func (e *Entry) UnmarshalJSON(data []byte) error {
 	for _, name := range []string{"at", "for", "fault"} {
 		delete(fields, name)
 	}
-	if kind.ID == "react" {
+	if kind.id == faultkind.React {
 		delete(fields, "byType") // stored plans may have it, and it has no meaning today
 	}
 	if err := kind.checkFields(fields); err != nil {

@@ -6,18 +6,31 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A Kind describes one type of fault, such as [Crash].
 type Kind struct {
-	ID         string      `json:"id"`        // its name in plan files: "crash"
-	Family     string      `json:"family"`    // what it affects: links, machines, clocks, disks, databases or operations
-	Summary    string      `json:"summary"`   // what happens
-	StandsFor  string      `json:"standsFor"` // what causes it in real systems
-	Parameters []Parameter `json:"parameters"`
+	ID         string       `json:"id"`        // its name in plan files: "crash"
+	Family     string       `json:"family"`    // what it affects: links, machines, clocks, disks, databases or operations
+	Summary    string       `json:"summary"`   // what happens
+	StandsFor  string       `json:"standsFor"` // what causes it in real systems
+	Parameters []Parameter  `json:"parameters"`
+	id         faultkind.ID // the same as ID, which is a string for users
 	sample     Fault
 	traits     traits
 }
+
+// The values of [Kind.Family].
+const (
+	Links      = "links"
+	Machines   = "machines"
+	Clocks     = "clocks"
+	Disks      = "disks"
+	Databases  = "databases"
+	Operations = "operations"
+)
 
 // TypeOf returns the type of the faults of a kind.
 func TypeOf(k Kind) reflect.Type { return reflect.TypeOf(k.sample) }
@@ -27,158 +40,158 @@ func Kinds() []Kind { return slices.Clone(kinds) }
 
 // kinds has a line for each kind, followed by its [traits].
 var kinds = []Kind{
-	kind("links", "partition", "network partition: groups of nodes that cannot reach each other", "failed switch, cut link between data centers", Partition{}).
-		causes("loss"),
-	kind("links", "isolate", "one node is partitioned from all others", "unplugged cable, rebooting switch port", Isolate{}).
-		causes("partition", "loss").takesDown(),
-	kind("links", "oneway", "asymmetric partition: messages pass in one direction only", "bad optic, wrong firewall rule", OneWay{}).
-		causes("partition", "loss"),
-	kind("links", "bridge", "partial partition: one node still reaches both sides", "failed route between two networks", Bridge{}).
-		causes("partition", "loss"),
-	kind("links", "ring", "partial partition: each node reaches only its two neighbors", "several failed links in a fabric", Ring{}).
-		causes("partition", "loss"),
-	kind("links", "clientcut", "a client is cut off from all servers", "lost wireless connection, failed load balancer", ClientCut{}).
-		causes("partition", "loss"),
-	kind("links", "mute", "some message types of one node are lost", "firewall rule, path that drops large packets", Mute{}).
-		causes("loss"),
-	kind("links", "loss", "message loss", "congested or noisy link", Loss{}),
-	kind("links", "duplicate", "duplicate messages", "retransmission of a message that was only delayed", Duplicate{}),
-	kind("links", "corrupt", "corrupt messages; checksums drop them unless the protocol has none", "bad cable, faulty network card", Corrupt{}).
-		causes("loss"),
-	kind("links", "reorder", "message reordering", "paths of different length", Reorder{}).
-		causes("delay"),
-	kind("links", "delay", "latency spikes", "queue that fills and drains", Delay{}),
-	kind("links", "clog", "stalled link: messages are held, then arrive together", "stalled TCP connection", Clog{}).
-		causes("delay"),
-	kind("links", "hold", "the messages on a link are held back, and arrive after later ones", "stalled connection that its sender replaces", Hold{}).
-		causes("delay", "clog", "reorder"),
-	kind("links", "reset", "one connection is reset, before or just after a request took effect",
+	kind("links", faultkind.Partition, "network partition: groups of nodes that cannot reach each other", "failed switch, cut link between data centers", Partition{}).
+		causes(faultkind.Loss),
+	kind("links", faultkind.Isolate, "one node is partitioned from all others", "unplugged cable, rebooting switch port", Isolate{}).
+		causes(faultkind.Partition, faultkind.Loss).takesDown(),
+	kind("links", faultkind.OneWay, "asymmetric partition: messages pass in one direction only", "bad optic, wrong firewall rule", OneWay{}).
+		causes(faultkind.Partition, faultkind.Loss),
+	kind("links", faultkind.Bridge, "partial partition: one node still reaches both sides", "failed route between two networks", Bridge{}).
+		causes(faultkind.Partition, faultkind.Loss),
+	kind("links", faultkind.Ring, "partial partition: each node reaches only its two neighbors", "several failed links in a fabric", Ring{}).
+		causes(faultkind.Partition, faultkind.Loss),
+	kind("links", faultkind.ClientCut, "a client is cut off from all servers", "lost wireless connection, failed load balancer", ClientCut{}).
+		causes(faultkind.Partition, faultkind.Loss),
+	kind("links", faultkind.Mute, "some message types of one node are lost", "firewall rule, path that drops large packets", Mute{}).
+		causes(faultkind.Loss),
+	kind("links", faultkind.Loss, "message loss", "congested or noisy link", Loss{}),
+	kind("links", faultkind.Duplicate, "duplicate messages", "retransmission of a message that was only delayed", Duplicate{}),
+	kind("links", faultkind.Corrupt, "corrupt messages; checksums drop them unless the protocol has none", "bad cable, faulty network card", Corrupt{}).
+		causes(faultkind.Loss),
+	kind("links", faultkind.Reorder, "message reordering", "paths of different length", Reorder{}).
+		causes(faultkind.Delay),
+	kind("links", faultkind.Delay, "latency spikes", "queue that fills and drains", Delay{}),
+	kind("links", faultkind.Clog, "stalled link: messages are held, then arrive together", "stalled TCP connection", Clog{}).
+		causes(faultkind.Delay),
+	kind("links", faultkind.Hold, "the messages on a link are held back, and arrive after later ones", "stalled connection that its sender replaces", Hold{}).
+		causes(faultkind.Delay, faultkind.Clog, faultkind.Reorder),
+	kind("links", faultkind.Reset, "one connection is reset, before or just after a request took effect",
 		"proxy or load balancer that restarts, firewall that forgets a connection", Reset{}).
-		causes("loss").beyond("loss"),
-	kind("links", "stall", "one connection stalls while the others go on", "bad path among several, full buffer of a proxy",
+		causes(faultkind.Loss).beyond(faultkind.Loss),
+	kind("links", faultkind.Stall, "one connection stalls while the others go on", "bad path among several, full buffer of a proxy",
 		Stall{}).
-		causes("clog", "delay").beyond("clog"),
-	kind("links", "lookup", "name lookups of some machines fail or time out", "overloaded or restarting DNS server",
+		causes(faultkind.Clog, faultkind.Delay).beyond(faultkind.Clog),
+	kind("links", faultkind.Lookup, "name lookups of some machines fail or time out", "overloaded or restarting DNS server",
 		Lookup{}).
-		beyond("loss"),
-	kind("links", "newaddress", "a server that goes down comes back with a new address, and nothing answers at the old one",
+		beyond(faultkind.Loss),
+	kind("links", faultkind.NewAddress, "a server that goes down comes back with a new address, and nothing answers at the old one",
 		"pod or instance that is replaced", NewAddress{}).
 		onRequest(),
-	kind("links", "nxdomain", "the name of a server does not exist while it is down",
+	kind("links", faultkind.NXDomain, "the name of a server does not exist while it is down",
 		"headless service of Kubernetes, DNS of Docker or Consul", NXDomain{}).
 		onRequest(),
-	kind("links", "blackhole", "one connection dies for good without a reset, while new ones work",
+	kind("links", faultkind.Blackhole, "one connection dies for good without a reset, while new ones work",
 		"NAT gateway or load balancer that forgets a connection", Blackhole{}).
-		causes("loss").onRequest(),
-	kind("links", "api", "an outside API refuses a request, is slow, or carries it out and then answers with an error or not at all",
+		causes(faultkind.Loss).onRequest(),
+	kind("links", faultkind.API, "an outside API refuses a request, is slow, or carries it out and then answers with an error or not at all",
 		"outage or rate limit of a provider, gateway that times out", API{}),
-	kind("links", "bandwidth", "low bandwidth: messages queue", "saturated link", Bandwidth{}).
-		causes("delay"),
-	kind("links", "latency", "another latency distribution", "route through another region, congestion", Latency{}).
-		causes("delay"),
-	kind("links", "ordered", "in-order delivery: a delayed message blocks those behind it", "TCP instead of UDP", Ordered{}),
-	kind("machines", "crash", "nodes crash, lose what they have not synced, and restart when the fault ends", "power failure, kernel panic", Crash{}).
+	kind("links", faultkind.Bandwidth, "low bandwidth: messages queue", "saturated link", Bandwidth{}).
+		causes(faultkind.Delay),
+	kind("links", faultkind.Latency, "another latency distribution", "route through another region, congestion", Latency{}).
+		causes(faultkind.Delay),
+	kind("links", faultkind.Ordered, "in-order delivery: a delayed message blocks those behind it", "TCP instead of UDP", Ordered{}),
+	kind("machines", faultkind.Crash, "nodes crash, lose what they have not synced, and restart when the fault ends", "power failure, kernel panic", Crash{}).
 		takesDown(),
-	kind("machines", "kill", "processes are killed, and restart when the fault ends; the page cache survives",
+	kind("machines", faultkind.Kill, "processes are killed, and restart when the fault ends; the page cache survives",
 		"kill -9, out-of-memory killer", Kill{}).
-		causes("crash").beyond("crash").takesDown(),
-	kind("machines", "crashloop", "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}).
-		causes("crash").splitsInto("crash").takesDown(),
-	kind("machines", "point", "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}).
+		causes(faultkind.Crash).beyond(faultkind.Crash).takesDown(),
+	kind("machines", faultkind.CrashLoop, "a node crashes repeatedly", "failing power supply, kernel panic at boot", CrashLoop{}).
+		causes(faultkind.Crash).splitsInto(faultkind.Crash).takesDown(),
+	kind("machines", faultkind.Point, "nodes crash, pause or are killed at a point of the protocol instead of a point in time", "crash at the worst moment", Point{}).
 		takesDown().lingers(),
-	kind("machines", "place", "a fault of another kind, aimed at one operation of a node, as a sweep does",
+	kind("machines", faultkind.Place, "a fault of another kind, aimed at one operation of a node, as a sweep does",
 		"any of them at the worst moment", Place{}).
 		lingers(),
-	kind("machines", "react", "faults of other kinds, which strike when a node does something rare",
+	kind("machines", faultkind.React, "faults of other kinds, which strike when a node does something rare",
 		"any of them at the worst moments", React{}),
-	kind("machines", "clientpause", "a client pauses while messages wait for it", "long garbage collection, laptop that sleeps",
+	kind("machines", faultkind.ClientPause, "a client pauses while messages wait for it", "long garbage collection, laptop that sleeps",
 		ClientPause{}).
-		causes("pause", "delay"),
-	kind("machines", "clientcrash", "a client crashes, and its function starts again with its disk when the fault ends",
+		causes(faultkind.Pause, faultkind.Delay),
+	kind("machines", faultkind.ClientCrash, "a client crashes, and its function starts again with its disk when the fault ends",
 		"deployment of the application, phone that runs out of power", ClientCrash{}).
 		onRequest(),
-	kind("machines", "refuse", "calls to a server that is down are refused at once, instead of timing out",
+	kind("machines", faultkind.Refuse, "calls to a server that is down are refused at once, instead of timing out",
 		"process that has ended on a host that is up", Refuse{}),
-	kind("machines", "pause", "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}).
+	kind("machines", faultkind.Pause, "a node pauses while messages wait for it", "long garbage collection, suspended VM", Pause{}).
 		takesDown().harmless(),
-	kind("machines", "preempt", "single goroutines of a machine pause for long, at call sites that are rarely passed",
+	kind("machines", faultkind.Preempt, "single goroutines of a machine pause for long, at call sites that are rarely passed",
 		"page fault on a busy disk, thread that gets no CPU", Preempt{}).
-		causes("pause").beyond("pause").takesDown().harmless(),
-	kind("machines", "slow", "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}).
+		causes(faultkind.Pause).beyond(faultkind.Pause).takesDown().harmless(),
+	kind("machines", faultkind.Slow, "a node takes extra time for each event", "overloaded or throttled CPU", Slow{}).
 		harmless(),
-	kind("machines", "stop", "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
+	kind("machines", faultkind.Stop, "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
 		"restart by a supervisor, drained host", Stop{}).
 		takesDown(),
-	kind("machines", "slowstart", "the starts of a program take time, during which it may get requests and signals",
+	kind("machines", faultkind.SlowStart, "the starts of a program take time, during which it may get requests and signals",
 		"cold page cache, much data to load", SlowStart{}).
-		beyond("pause").takesDown(),
-	kind("machines", "outage", "a server is down, cut off or failing for minutes, beyond the end of the span",
+		beyond(faultkind.Pause).takesDown(),
+	kind("machines", faultkind.Outage, "a server is down, cut off or failing for minutes, beyond the end of the span",
 		"maintenance of a database, incident at a provider", Outage{}),
-	kind("machines", "upgrade", "rolling upgrade: servers are stopped in turn, and started in a later version",
+	kind("machines", faultkind.Upgrade, "rolling upgrade: servers are stopped in turn, and started in a later version",
 		"deployment of a new release", Upgrade{}).
-		causes("stop").splitsInto("stop"),
-	kind("machines", "rollback", "servers are stopped in turn, and started in an earlier version",
+		causes(faultkind.Stop).splitsInto(faultkind.Stop),
+	kind("machines", faultkind.Rollback, "servers are stopped in turn, and started in an earlier version",
 		"deployment that is undone", Rollback{}).
-		causes("upgrade", "stop").splitsInto("stop"),
-	kind("machines", "buggify", "code takes the rare paths or faults that it offers with Env.Buggify or buggify.Offer", "small batch, early timer", Buggify{}).
+		causes(faultkind.Upgrade, faultkind.Stop).splitsInto(faultkind.Stop),
+	kind("machines", faultkind.Buggify, "code takes the rare paths or faults that it offers with Env.Buggify or buggify.Offer", "small batch, early timer", Buggify{}).
 		harmless(),
-	kind("clocks", "clockjump", "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),
-	kind("clocks", "clockstep", "a wall clock is stepped by seconds or by up to a year, and stays so",
+	kind("clocks", faultkind.ClockJump, "a wall clock jumps, and later jumps back", "bad NTP step", ClockJump{}),
+	kind("clocks", faultkind.ClockStep, "a wall clock is stepped by seconds or by up to a year, and stays so",
 		"wrong time server, restored snapshot of a VM", ClockStep{}).
-		causes("clockjump").onRequest().lingers(),
-	kind("clocks", "clockoffset", "a node boots with a wrong wall clock", "empty clock battery", ClockOffset{}).
-		causes("clockjump"),
-	kind("clocks", "clockdrift", "clock drift: the clocks of a node run fast or slow", "bad crystal, throttled VM", ClockDrift{}),
-	kind("clocks", "clockfreeze", "a wall clock stops, then catches up", "hung time service", ClockFreeze{}).
-		causes("clockjump"),
-	kind("disks", "diskslow", "slow writes and syncs", "failing or busy disk", DiskSlow{}),
-	kind("disks", "syncfailure", "failed syncs: their data is not durable, even after a later sync succeeds", "fsync error that drops dirty pages", SyncFailure{}).
+		causes(faultkind.ClockJump).onRequest().lingers(),
+	kind("clocks", faultkind.ClockOffset, "a node boots with a wrong wall clock", "empty clock battery", ClockOffset{}).
+		causes(faultkind.ClockJump),
+	kind("clocks", faultkind.ClockDrift, "clock drift: the clocks of a node run fast or slow", "bad crystal, throttled VM", ClockDrift{}),
+	kind("clocks", faultkind.ClockFreeze, "a wall clock stops, then catches up", "hung time service", ClockFreeze{}).
+		causes(faultkind.ClockJump),
+	kind("disks", faultkind.DiskSlow, "slow writes and syncs", "failing or busy disk", DiskSlow{}),
+	kind("disks", faultkind.SyncFailure, "failed syncs: their data is not durable, even after a later sync succeeds", "fsync error that drops dirty pages", SyncFailure{}).
 		takesDown().lingers(),
-	kind("disks", "syncignored", "ignored syncs: they report success, but make nothing durable", "disk or hypervisor that ignores flushes", SyncIgnored{}),
-	kind("disks", "diskfull", "full disk: writes that extend a file fail", "log that is never rotated", DiskFull{}).
+	kind("disks", faultkind.SyncIgnored, "ignored syncs: they report success, but make nothing durable", "disk or hypervisor that ignores flushes", SyncIgnored{}),
+	kind("disks", faultkind.DiskFull, "full disk: writes that extend a file fail", "log that is never rotated", DiskFull{}).
 		takesDown().lingers(),
-	kind("disks", "disklimit", "a disk fills up: only some bytes or inodes are left, and writes may be short",
+	kind("disks", faultkind.DiskLimit, "a disk fills up: only some bytes or inodes are left, and writes may be short",
 		"another program that fills the volume, millions of small files", DiskLimit{}).
-		causes("diskfull").beyond("diskfull").takesDown().lingers(),
-	kind("disks", "writeerror", "writes fail with an I/O error, and have no effect",
+		causes(faultkind.DiskFull).beyond(faultkind.DiskFull).takesDown().lingers(),
+	kind("disks", faultkind.WriteError, "writes fail with an I/O error, and have no effect",
 		"network volume that is briefly unreachable", WriteError{}).
-		beyond("diskfull").takesDown().lingers(),
-	kind("disks", "readerror", "reads fail with an I/O error, but the data is unharmed",
+		beyond(faultkind.DiskFull).takesDown().lingers(),
+	kind("disks", faultkind.ReadError, "reads fail with an I/O error, but the data is unharmed",
 		"network volume that is briefly unreachable", ReadError{}).
-		beyond("unreadable").takesDown().lingers(),
-	kind("disks", "bitrot", "bit rot: sectors with a flipped bit", "decaying medium", BitRot{}).
+		beyond(faultkind.Unreadable).takesDown().lingers(),
+	kind("disks", faultkind.BitRot, "bit rot: sectors with a flipped bit", "decaying medium", BitRot{}).
 		takesDown().lingers(),
-	kind("disks", "unreadable", "unreadable sectors, until they are written again", "latent sector error", Unreadable{}).
+	kind("disks", faultkind.Unreadable, "unreadable sectors, until they are written again", "latent sector error", Unreadable{}).
 		takesDown().lingers(),
-	kind("disks", "misdirect", "misdirected writes: a sector overwrites another one, visible after a crash", "firmware bug", Misdirect{}).
+	kind("disks", faultkind.Misdirect, "misdirected writes: a sector overwrites another one, visible after a crash", "firmware bug", Misdirect{}).
 		takesDown().lingers(),
-	kind("disks", "powerloss", "crashes lose only some of the unsynced writes, and may tear or reorder them", "power failure while the disk writes its cache", PowerLoss{}),
-	kind("databases", "dbcommit", "a connection is lost just before or just after a commit",
+	kind("disks", faultkind.PowerLoss, "crashes lose only some of the unsynced writes, and may tear or reorder them", "power failure while the disk writes its cache", PowerLoss{}),
+	kind("databases", faultkind.DBCommit, "a connection is lost just before or just after a commit",
 		"failover, proxy that restarts", DBCommit{}).
-		causes("reset"),
-	kind("databases", "dbslow", "slow statements and commits", "bad query plan, checkpoint, lagging synchronous replica",
+		causes(faultkind.Reset),
+	kind("databases", faultkind.DBSlow, "slow statements and commits", "bad query plan, checkpoint, lagging synchronous replica",
 		DBSlow{}),
-	kind("databases", "dbfull", "too many connections: new ones are refused", "another client that leaks connections",
+	kind("databases", faultkind.DBFull, "too many connections: new ones are refused", "another client that leaks connections",
 		DBFull{}),
-	kind("databases", "dbrestart", "a database is shut down, and starts when the fault ends",
+	kind("databases", faultkind.DBRestart, "a database is shut down, and starts when the fault ends",
 		"minor upgrade, change of a setting", DBRestart{}).
-		causes("stop").takesDown(),
-	kind("databases", "failover", "a standby replaces the primary, and the name moves to it when the fault ends",
+		causes(faultkind.Stop).takesDown(),
+	kind("databases", faultkind.Failover, "a standby replaces the primary, and the name moves to it when the fault ends",
 		"maintenance of a managed database, loss of a zone", Failover{}).
 		onRequest().takesDown(),
-	kind("operations", "action", "the operator carries out one of the actions of the world",
+	kind("operations", faultkind.Action, "the operator carries out one of the actions of the world",
 		"backup, restore, removal of a member", Action{}).
 		harmless(),
-	kind("operations", "longvalues", "ready workloads write long names or values, which cross sectors and blocks",
+	kind("operations", faultkind.LongValues, "ready workloads write long names or values, which cross sectors and blocks",
 		"real data, which is larger than that of a test", LongValues{}),
-	kind("operations", "steady", "clients send their operations at a steady pace instead of in bursts",
+	kind("operations", faultkind.Steady, "clients send their operations at a steady pace instead of in bursts",
 		"constant load, periodic jobs", Steady{}),
-	kind("operations", "cue", "an idle client sends its next operation at once", "a request at the worst moment", Cue{}),
+	kind("operations", faultkind.Cue, "an idle client sends its next operation at once", "a request at the worst moment", Cue{}),
 }
 
-func kind(family, id, summary, standsFor string, sample Fault) Kind {
+func kind(family string, id faultkind.ID, summary, standsFor string, sample Fault) Kind {
 	return Kind{
-		ID: id, Family: family, Summary: summary, StandsFor: standsFor, Parameters: parametersOf(sample), sample: sample,
+		ID: string(id), id: id, Family: family, Summary: summary, StandsFor: standsFor, Parameters: parametersOf(sample), sample: sample,
 		traits: traitsOf(family, sample),
 	}
 }
@@ -200,7 +213,7 @@ func (k *Kind) check(f Fault, s Shape) error {
 }
 
 // FindKind returns the kind with that ID.
-func FindKind(id string) (Kind, bool) {
+func FindKind(id faultkind.ID) (Kind, bool) {
 	i, ok := indexOfID[id]
 	if !ok {
 		return Kind{}, false
@@ -209,15 +222,15 @@ func FindKind(id string) (Kind, bool) {
 }
 
 // onlyReacts reports whether a kind is no choice of a test: it is a React, or only comes with one.
-func onlyReacts(kind string) bool {
-	return kind == "react" || kind == "steady" || kind == "cue" || kind == "hold"
+func onlyReacts(kind faultkind.ID) bool {
+	return kind == faultkind.React || kind == faultkind.Steady || kind == faultkind.Cue || kind == faultkind.Hold
 }
 
 // KindsExcept returns the IDs of all kinds but these, for a [Shape] with only a few. It leaves out "react", which
 // only injects those kinds that the shape allows.
 func KindsExcept(ids ...string) (others []string) {
 	for _, k := range kinds {
-		if !slices.Contains(ids, k.ID) && k.ID != "react" {
+		if !slices.Contains(ids, k.ID) && k.id != faultkind.React {
 			others = append(others, k.ID)
 		}
 	}
@@ -225,11 +238,11 @@ func KindsExcept(ids ...string) (others []string) {
 }
 
 // KindOf returns the ID of a fault's kind.
-func KindOf(f Fault) string {
+func KindOf(f Fault) faultkind.ID {
 	if i, ok := kindIndex[reflect.TypeOf(f)]; ok {
-		return kinds[i].ID
+		return kinds[i].id
 	}
-	return fmt.Sprintf("%T", f)
+	return faultkind.ID(fmt.Sprintf("%T", f))
 }
 
 // kindIndex is the index in kinds of each type of fault. Nothing ranges over
@@ -243,10 +256,10 @@ var kindIndex = func() map[reflect.Type]int {
 }()
 
 // indexOfID is the index in kinds of each ID. Nothing ranges over it.
-var indexOfID = func() map[string]int {
-	index := make(map[string]int)
+var indexOfID = func() map[faultkind.ID]int {
+	index := make(map[faultkind.ID]int)
 	for i, k := range kinds {
-		index[k.ID] = i
+		index[k.id] = i
 	}
 	return index
 }()

@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/sim"
 )
@@ -31,7 +32,7 @@ func (in *Injector) injectAs(event uint64, f Fault) (heal func()) {
 
 // addOutage adds a part of the fault that is being injected.
 func (in *Injector) addOutage(o outage) (ended func()) {
-	if in.outages.event == 0 || o.state == "freeze" { // clocks always recover
+	if in.outages.event == 0 || o.state == faultkind.ClockFreeze { // clocks always recover
 		return func() {}
 	}
 	added := &outage{holding: o.holding, links: o.links, event: in.outages.event}

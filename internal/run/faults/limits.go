@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -58,7 +59,7 @@ func (e Entry) within(s Shape) Entry {
 		if s.MaxDown > 0 && (f.MaxDown == 0 || f.MaxDown > s.MaxDown) {
 			f.MaxDown = s.MaxDown
 		}
-		if s.MaxDelay >= time.Millisecond && f.injects("delay") {
+		if s.MaxDelay >= time.Millisecond && f.injects(faultkind.Delay) {
 			f.Lasts = min(f.Lasts, Duration(s.MaxDelay))
 		}
 		if s.MaxDelay > 0 && f.holdsUp() {
@@ -75,7 +76,7 @@ func (e Entry) within(s Shape) Entry {
 }
 
 // holdsUp reports whether the strikes keep messages waiting in a way that the network does not cut short.
-func (f React) holdsUp() bool { return f.Then == "clientpause" || f.injects("stall") }
+func (f React) holdsUp() bool { return f.Then == ThenClientPause || f.injects(faultkind.Stall) }
 
 // checkWithin checks those limits, and [Shape.MaxDelay] for the faults that the network does not cut short.
 func (e Entry) checkWithin(s Shape) error {
@@ -94,7 +95,7 @@ func (e Entry) checkWithin(s Shape) error {
 	case ClientPause, Stall:
 		delay = cmp.Or(e.For, sim.MaxTime)
 	case Place:
-		if f.Then == "stall" {
+		if f.then() == faultkind.Stall {
 			delay = time.Duration(f.Lasts)
 		}
 	}
@@ -233,7 +234,7 @@ func (in *Injector) ClockSpread(span time.Duration) time.Duration {
 	var offsets []time.Duration // by node
 	for _, e := range in.plan {
 		node, _, offset := e.clockError(span)
-		if offset == 0 || KindOf(e.Fault) == "clockstep" {
+		if offset == 0 || KindOf(e.Fault) == faultkind.ClockStep {
 			continue
 		}
 		for len(offsets) <= int(node) {
@@ -252,7 +253,7 @@ func (in *Injector) ClockSpread(span time.Duration) time.Duration {
 func (in *Injector) UndoneOffset() (largest time.Duration) {
 	undone := slices.DeleteFunc(slices.Clone(in.plan), func(e Entry) bool {
 		kind := KindOf(e.Fault)
-		return kind != "clockjump" && kind != "clockoffset"
+		return kind != faultkind.ClockJump && kind != faultkind.ClockOffset
 	})
 	for _, e := range undone {
 		node, _, _ := e.clockError(0)

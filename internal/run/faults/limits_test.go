@@ -116,7 +116,7 @@ func leastTogether(profile faults.Profile, seed choice.Seed, shape faults.Shape)
 // limit if there is none.
 func TestAtMostMaxDownServersAreAway(t *testing.T) {
 	for _, id := range []string{"crash", "network", "disk", "swarm", "chaos"} {
-		profile, _ := faults.FindProfile(id)
+		profile, _ := faults.FindProfile(faults.ProfileID(id))
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			seeds := slow.Or(50, 150)

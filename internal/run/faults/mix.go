@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -14,31 +15,31 @@ import (
 type style struct {
 	weight  int
 	fits    func(Shape) bool // whether the servers can do what the style is about; nil if all can
-	needs   string           // a kind of fault without which it would be calm
+	needs   faultkind.ID     // a kind of fault without which it would be calm
 	pct     int              // how many of four runs are PCT runs, in addition
 	profile func(d *choice.Stream, a *Allowance) Profile
 }
 
 // styles are for servers with threads, and for others if no faults may react. See [nodeStyles].
 var styles = []style{
-	{weight: 2, pct: 1, profile: named("swarm")},
-	{weight: 4, profile: named("chaos")},
+	{weight: 2, pct: 1, profile: named(ProfileSwarm)},
+	{weight: 4, profile: named(ProfileChaos)},
 	{weight: 5, profile: rollingStyle},
-	{weight: 4, needs: "crash", profile: crashStyle},
+	{weight: 4, needs: faultkind.Crash, profile: crashStyle},
 	{weight: 1, profile: func(d *choice.Stream, a *Allowance) Profile { return oneOf(d, fitting(a)) }},
-	{weight: 3, needs: "delay", profile: func(*choice.Stream, *Allowance) Profile {
-		return Profile{ID: "jitter", generators: []generator{jitter}}
+	{weight: 3, needs: faultkind.Delay, profile: func(*choice.Stream, *Allowance) Profile {
+		return Profile{ID: profileJitter, generators: []generator{jitter}}
 	}},
-	{weight: 3, needs: "delay", pct: 4, profile: named("calm")},
+	{weight: 3, needs: faultkind.Delay, pct: 4, profile: named(ProfileCalm)},
 	{weight: 6, fits: hasSystemCalls, profile: machineStyle},
-	{weight: 2, fits: hasThreads, needs: "preempt", profile: func(*choice.Stream, *Allowance) Profile {
-		return Profile{ID: "single", generators: []generator{preemptions}}
+	{weight: 2, fits: hasThreads, needs: faultkind.Preempt, profile: func(*choice.Stream, *Allowance) Profile {
+		return Profile{ID: profileSingle, generators: []generator{preemptions}}
 	}},
-	{weight: 2, fits: hasThreads, profile: named("calm")}, // threads race without any fault
-	{weight: 8, fits: hasUpgrades, needs: "upgrade", profile: named("deploy")},
-	{weight: 10, fits: hasDatabases, profile: named("database")},
-	{weight: 8, fits: hasAPI, needs: "api", profile: func(*choice.Stream, *Allowance) Profile {
-		return Profile{ID: "single", generators: []generator{apiFailures}}
+	{weight: 2, fits: hasThreads, profile: named(ProfileCalm)}, // threads race without any fault
+	{weight: 8, fits: hasUpgrades, needs: faultkind.Upgrade, profile: named(ProfileDeploy)},
+	{weight: 10, fits: hasDatabases, profile: named(ProfileDatabase)},
+	{weight: 8, fits: hasAPI, needs: faultkind.API, profile: func(*choice.Stream, *Allowance) Profile {
+		return Profile{ID: profileSingle, generators: []generator{apiFailures}}
 	}},
 }
 
@@ -56,10 +57,10 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 		return p, mode
 	}
 	if picksRestarts(source, a) {
-		p, _ = FindProfile("restart")
+		p, _ = FindProfile(ProfileRestart)
 		return p, mode
 	}
-	if !shape.Threads && a.permits("react") { // those styles need to see the handlers and timers of the servers
+	if !shape.Threads && a.permits(faultkind.React) { // those styles need to see the handlers and timers of the servers
 		return a.pickForNodes(source)
 	}
 	p, reacts := pickReacting(source, a)
@@ -79,7 +80,7 @@ func (a *Allowance) pick(source choice.Source) (picked Profile, mode choice.Mode
 
 // pick draws the profile of a run in this style, and how that makes its choices.
 func (s *style) pick(d *choice.Stream, a *Allowance) (p Profile, mode choice.Mode) {
-	if int(d.N(4)) >= 4-s.pct && !a.Excludes("delay") {
+	if int(d.N(4)) >= 4-s.pct && !a.Excludes(faultkind.Delay) {
 		// How many steps the run will have is not known, and a seed alone must name it.
 		mode = choice.Mode{Changes: 3, Steps: 250 << d.N(5)}
 	}
@@ -87,7 +88,7 @@ func (s *style) pick(d *choice.Stream, a *Allowance) (p Profile, mode choice.Mod
 }
 
 // named returns [style.profile] for a profile that has a name.
-func named(id string) func(*choice.Stream, *Allowance) Profile {
+func named(id ProfileID) func(*choice.Stream, *Allowance) Profile {
 	return func(*choice.Stream, *Allowance) Profile {
 		p, _ := FindProfile(id)
 		return p
@@ -96,7 +97,7 @@ func named(id string) func(*choice.Stream, *Allowance) Profile {
 
 // jitter delays many messages for the whole run. The scale of the delays differs from run to run, so that in some it
 // is that of the system's timeouts and leases.
-var jitter = generator{kind: "delay", make: drawJitter, series: func(d *draw) Plan {
+var jitter = generator{kind: faultkind.Delay, make: drawJitter, series: func(d *draw) Plan {
 	if d.N(100) == 0 { // benign choices give no faults
 		return nil
 	}
@@ -118,7 +119,7 @@ func rollingStyle(d *choice.Stream, a *Allowance) Profile {
 
 // crashStyle is for bugs in what is stored, and in recovery.
 func crashStyle(d *choice.Stream, a *Allowance) Profile {
-	points := slices.IndexFunc(crashGenerators, func(g generator) bool { return g.kind == "point" })
+	points := slices.IndexFunc(crashGenerators, func(g generator) bool { return g.kind == faultkind.Point })
 	p := inTurns(d, a.shape, crashInTurn, killInTurn, crashGenerators[points], powerLoss)
 	if d.N(2) == 1 {
 		p.generators = slices.Concat(p.generators, diskGenerators, recoveryGenerators(false))
@@ -126,16 +127,16 @@ func crashStyle(d *choice.Stream, a *Allowance) Profile {
 	return p
 }
 
-var killInTurn = generator{kind: "kill", weight: 1, make: func(d *draw) Fault { return Kill{[]sim.NodeID{d.self()}} }}
+var killInTurn = generator{kind: faultkind.Kill, weight: 1, make: func(d *draw) Fault { return Kill{[]sim.NodeID{d.self()}} }}
 
 // deafInTurn lets nodes send, but not receive.
-var deafInTurn = generator{kind: "oneway", weight: 3, make: cutOff(func(few, rest []sim.NodeID) Fault {
+var deafInTurn = generator{kind: faultkind.OneWay, weight: 3, make: cutOff(func(few, rest []sim.NodeID) Fault {
 	return OneWay{From: rest, To: few}
 })}
 
 // inTurns returns a profile whose faults take turns, with a random half of those that take no node down.
 func inTurns(d *choice.Stream, s Shape, generators ...generator) Profile {
-	p := Profile{ID: "turns", generators: slices.Clone(generators), haste: haste(d, s)}
+	p := Profile{ID: profileTurns, generators: slices.Clone(generators), haste: haste(d, s)}
 	clocks := append(slices.Clone(clockGenerators), preemptions)
 	for _, background := range [][]generator{{jitter}, {buggified}, clocks} {
 		if d.N(2) == 1 {
@@ -154,9 +155,10 @@ func haste(d *choice.Stream, s Shape) int {
 }
 
 // machineKinds mostly leave the process of a machine running, in a state that any crash or change of leader would end.
-var machineKinds = []string{
-	"stop", "upgrade", "kill", "writeerror", "readerror", "disklimit", "reset", "stall", "lookup", "preempt",
-	"dbcommit", "dbslow", "dbfull", "dbrestart", "api",
+var machineKinds = []faultkind.ID{
+	faultkind.Stop, faultkind.Upgrade, faultkind.Kill, faultkind.WriteError, faultkind.ReadError, faultkind.DiskLimit,
+	faultkind.Reset, faultkind.Stall, faultkind.Lookup, faultkind.Preempt,
+	faultkind.DBCommit, faultkind.DBSlow, faultkind.DBFull, faultkind.DBRestart, faultkind.API,
 }
 
 // machineStyle has one of these kinds.
@@ -168,7 +170,7 @@ func machineStyle(d *choice.Stream, a *Allowance) Profile {
 func fitting(a *Allowance) (all []generator) {
 	for _, g := range allGenerators {
 		again := slices.ContainsFunc(all, func(other generator) bool { return other.kind == g.kind })
-		if !again && g.fits(a) && g.kind != "powerloss" && g.kind != "rollback" {
+		if !again && g.fits(a) && g.kind != faultkind.PowerLoss && g.kind != faultkind.Rollback {
 			all = append(all, g)
 		}
 	}
@@ -178,7 +180,7 @@ func fitting(a *Allowance) (all []generator) {
 // oneOf returns a profile with one of the generators. Its faults follow each other for the whole run, unless they
 // are brief.
 func oneOf(d *choice.Stream, generators []generator) Profile {
-	p := Profile{ID: "single"}
+	p := Profile{ID: profileSingle}
 	if len(generators) == 0 {
 		return p
 	}

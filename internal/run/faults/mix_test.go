@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -17,7 +18,7 @@ func stylesOf(shape faults.Shape) map[string]int {
 		if mode.IsPCT() {
 			styles["pct"]++
 		} else {
-			styles[picked.ID]++
+			styles[string(picked.ID)]++
 		}
 	}
 	return styles
@@ -65,7 +66,7 @@ func TestMixDrawsOnlyWhatTheShapeAllows(t *testing.T) {
 				t.Fatalf("without %s: %v", kind.ID, err)
 			}
 			for _, e := range plan {
-				if id := faults.KindOf(e.Fault); id == kind.ID || shape.MaxDown == 0 && !slices.Contains(allowed, id) {
+				if id := faults.KindOf(e.Fault); string(id) == kind.ID || shape.MaxDown == 0 && !slices.Contains(allowed, id) {
 					t.Fatalf("without %s, it drew %v", kind.ID, e)
 				}
 			}
@@ -75,7 +76,7 @@ func TestMixDrawsOnlyWhatTheShapeAllows(t *testing.T) {
 
 func TestSingleKindRunsHaveOneKind(t *testing.T) {
 	mix, _ := faults.FindProfile("mix")
-	seen := make(map[string]bool)
+	seen := make(map[faultkind.ID]bool)
 	for seed := range choice.Seed(1500) {
 		if picked, _ := mix.Pick(seed, shape); picked.ID != "single" {
 			continue

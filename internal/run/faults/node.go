@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -66,23 +67,23 @@ func (f Crash) inject(in *Injector) func() {
 
 // down keeps a node down until healed.
 func (in *Injector) down(node sim.NodeID) (heal func()) {
-	return in.hold("crash", node, func() { in.world.Crash(node) }, func() { in.restart(node) })
+	return in.hold(faultkind.Crash, node, func() { in.world.Crash(node) }, func() { in.restart(node) })
 }
 
 func (f Kill) inject(in *Injector) func() {
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
-		return in.hold("kill", node, func() { in.world.Kill(node) }, func() { in.restart(node) })
+		return in.hold(faultkind.Kill, node, func() { in.world.Kill(node) }, func() { in.restart(node) })
 	})
 }
 
 // kill is like a [Kill] of one node, but can interrupt its running handler, in which the time is now.
 func (in *Injector) kill(node sim.NodeID, now time.Duration) (heal func()) {
-	return in.hold("kill", node, func() { in.world.KillAt(now, node) }, func() { in.restart(node) })
+	return in.hold(faultkind.Kill, node, func() { in.world.KillAt(now, node) }, func() { in.restart(node) })
 }
 
 // restart starts a node, unless another fault keeps it down.
 func (in *Injector) restart(node sim.NodeID) {
-	if in.held[holding{"crash", node}]+in.held[holding{"stop", node}]+in.held[holding{"kill", node}] == 0 {
+	if in.held[holding{faultkind.Crash, node}]+in.held[holding{faultkind.Stop, node}]+in.held[holding{faultkind.Kill, node}] == 0 {
 		in.world.Restart(node)
 	}
 }
@@ -132,7 +133,7 @@ func (l *crashLoop) end() {
 }
 
 func (f Pause) inject(in *Injector) func() {
-	return in.hold("pause", f.Node,
+	return in.hold(faultkind.Pause, f.Node,
 		func() { in.world.Pause(f.Node) },
 		func() { in.world.Resume(f.Node) })
 }

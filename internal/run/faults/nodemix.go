@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -15,32 +16,32 @@ import (
 
 // timedNodeStyles have the kinds of fault that no reaction injects.
 var timedNodeStyles = []style{
-	{weight: 4, pct: 1, profile: named("swarm")},
-	{weight: 8, profile: named("chaos")},
-	{weight: 3, needs: "crash", profile: crashStyle},
-	{weight: 4, needs: "delay", pct: 4, profile: named("calm")},
+	{weight: 4, pct: 1, profile: named(ProfileSwarm)},
+	{weight: 8, profile: named(ProfileChaos)},
+	{weight: 3, needs: faultkind.Crash, profile: crashStyle},
+	{weight: 4, needs: faultkind.Delay, pct: 4, profile: named(ProfileCalm)},
 }
 
 var nodeStyles = []reactStyle{
-	{"leaders", 11, "partition", 2, varied(leadersStyle), [][]generator{{lightJitter}, clockGenerators}},
-	{"cuts", 3, "partition", 2, varied(cutsStyle), [][]generator{{lightJitter}, clockGenerators}},
-	{"quorums", 6, "repartition", 2, varied(quorumsStyle), [][]generator{clockGenerators}},
-	{"bridges", 4, "partition", 2, bridgesStyle, [][]generator{clockGenerators}},
-	{"links", 4, "sever", 2, linksStyle, nil},
-	{"silences", 3, "silence", 2, silencesStyle, nil},
-	{"sleepers", 11, "nap", 2, sleepersStyle, nil},
-	{"amnesia", 9, "outlive", 2, varied(amnesiaStyle), nil},
-	{"restarts", 4, "restart", 1, varied(restartsStyle), [][]generator{{heavyJitter}, diskGenerators}},
-	{"receivers", 6, "receiver", 2, receiversStyle, nil},
-	{"disks", 8, "tear", 1, disksStyle, [][]generator{diskGenerators}},
-	{"fates", 2, "delay", 1, varied(fatesStyle), [][]generator{{heavyJitter}, clockGenerators}},
-	{"stragglers", 2, "delay", 1, varied(stragglersStyle), [][]generator{clockGenerators}},
-	{"latecomers", 3, "overtake", 1, latecomersStyle, nil},
-	{"rounds", 5, "hide", 3, roundsStyle, nil},
+	{"leaders", 11, ThenPartition, 2, varied(leadersStyle), [][]generator{{lightJitter}, clockGenerators}},
+	{"cuts", 3, ThenPartition, 2, varied(cutsStyle), [][]generator{{lightJitter}, clockGenerators}},
+	{"quorums", 6, ThenRepartition, 2, varied(quorumsStyle), [][]generator{clockGenerators}},
+	{"bridges", 4, ThenPartition, 2, bridgesStyle, [][]generator{clockGenerators}},
+	{"links", 4, ThenSever, 2, linksStyle, nil},
+	{"silences", 3, ThenSilence, 2, silencesStyle, nil},
+	{"sleepers", 11, ThenNap, 2, sleepersStyle, nil},
+	{"amnesia", 9, ThenOutlive, 2, varied(amnesiaStyle), nil},
+	{"restarts", 4, ThenRestart, 1, varied(restartsStyle), [][]generator{{heavyJitter}, diskGenerators}},
+	{"receivers", 6, ThenReceiver, 2, receiversStyle, nil},
+	{"disks", 8, ThenTear, 1, disksStyle, [][]generator{diskGenerators}},
+	{"fates", 2, ThenDelay, 1, varied(fatesStyle), [][]generator{{heavyJitter}, clockGenerators}},
+	{"stragglers", 2, ThenDelay, 1, varied(stragglersStyle), [][]generator{clockGenerators}},
+	{"latecomers", 3, ThenOvertake, 1, latecomersStyle, nil},
+	{"rounds", 5, ThenHide, 3, roundsStyle, nil},
 }
 
 // pivots gets a fifth of all runs, since its bugs need the longest chains of faults.
-var pivots = reactStyle{name: "pivots", needs: "pivot", servers: 3, rules: pivotsStyle}
+var pivots = reactStyle{name: "pivots", needs: ThenPivot, servers: 3, rules: pivotsStyle}
 
 // pickForNodes is [Allowance.pick] for a world whose servers all have handlers, and no threads.
 func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.Mode) {
@@ -85,7 +86,7 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 	rules := func(d *draw) []React {
 		rules := s.rules(d)
 		d.drawSides(rules)
-		if s.needs != "pivot" { // a bare quorum has no server to spare
+		if s.needs != ThenPivot { // a bare quorum has no server to spare
 			rules = d.withDiskErrors(rules)
 		}
 		for i := range rules {
@@ -94,15 +95,15 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 		return rules
 	}
 	crashes := powerLoss
-	if s.needs == "tear" {
+	if s.needs == ThenTear {
 		crashes = tearingPowerLoss
 	}
 	generators := []generator{reacting(rules), crashes, steadyPace, bareCore}
-	if s.needs == "pivot" {
+	if s.needs == ThenPivot {
 		generators = []generator{reacting(rules), crashes, cuedPace, lastWriteRots}
 	}
 	generators = append(generators, upgrades)
-	return Profile{ID: "react", Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
+	return Profile{ID: profileReact, Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
 }
 
 // withDiskErrors adds kills or errors at operations on the disk to a quarter of the runs. They are no style of their own,
@@ -111,11 +112,12 @@ func (d *draw) withDiskErrors(rules []React) []React {
 	if d.N(4) < 3 {
 		return rules
 	}
-	f := d.reactToAll(among(d, "unsync", "unsync", "unsync", "shortwrite", "shortwrite", "failwrite", "readerror"), "all")
+	f := d.reactToAll(among(d, ThenUnsync, ThenUnsync, ThenUnsync, ThenShortWrite, ThenShortWrite, ThenFailWrite, ThenReadError),
+		OnAll)
 	f.Disks = true
-	if f.Then != "shortwrite" && d.N(4) > 0 { // which only few writes can be
+	if f.Then != ThenShortWrite && d.N(4) > 0 { // which only few writes can be
 		// Rare operations, such as the creation of a file, are then nearly always struck, and frequent writes now and then.
-		f.On, f.Lately = "even", d.partOfSpan(16<<d.N(4))
+		f.On, f.Lately = OnEven, d.partOfSpan(16<<d.N(4))
 	}
 	return append(rules, f)
 }
@@ -123,8 +125,8 @@ func (d *draw) withDiskErrors(rules []React) []React {
 // drawSides puts the clients on the sides of the partitions in a third of the runs. A client that reaches both sides soon
 // leaves a deposed leader, or gets stuck at it with a write.
 func (d *draw) drawSides(rules []React) {
-	partitions := func(f React) bool { return f.Then == "partition" || f.Then == "repartition" }
-	if d.allowed.Excludes("clientcut") || !slices.ContainsFunc(rules, partitions) || d.N(3) < 2 {
+	partitions := func(f React) bool { return f.Then == ThenPartition || f.Then == ThenRepartition }
+	if d.allowed.Excludes(faultkind.ClientCut) || !slices.ContainsFunc(rules, partitions) || d.N(3) < 2 {
 		return
 	}
 	for i := range rules {
@@ -145,7 +147,7 @@ func varied(rules func(*draw) []React) func(*draw) []React {
 func noFault(*draw) Fault { return nil }
 
 // tearingPowerLoss lets crashes tear every write that they can.
-var tearingPowerLoss = generator{kind: "powerloss", make: noFault, series: func(d *draw) Plan {
+var tearingPowerLoss = generator{kind: faultkind.PowerLoss, make: noFault, series: func(d *draw) Plan {
 	if d.N(100) == 0 { // benign choices give no faults
 		return nil
 	}
@@ -153,13 +155,13 @@ var tearingPowerLoss = generator{kind: "powerloss", make: noFault, series: func(
 }}
 
 // steadyPace keeps the bursts of the clients in a quarter of the runs, since races between operations need them.
-var steadyPace = generator{kind: "steady", make: noFault, series: func(d *draw) Plan {
+var steadyPace = generator{kind: faultkind.Steady, make: noFault, series: func(d *draw) Plan {
 	return among(d, nil, Plan{{Fault: Steady{}}}, Plan{{Fault: Steady{}}}, Plan{{Fault: Steady{Together: true}}})
 }}
 
 // bareCore cuts off the servers from each other in the last moment of the span. The faults then end only within the core,
 // which has to finish by itself. Otherwise a server outside it would mostly be healthy, and help.
-var bareCore = generator{kind: "partition", make: noFault, series: func(d *draw) Plan {
+var bareCore = generator{kind: faultkind.Partition, make: noFault, series: func(d *draw) Plan {
 	s := d.shape
 	if s.AllNeeded || s.Nodes < 3 || s.Span <= time.Millisecond || d.N(2) == 0 {
 		return nil

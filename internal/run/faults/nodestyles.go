@@ -10,49 +10,49 @@ import (
 // sixteenth is one timeout: see [rule.fitLengths].
 
 // everyNowAndThen draws a rule that strikes on all types of message, for up to the n-th part of the span.
-func (d *draw) everyNowAndThen(then, on string, n time.Duration) React {
+func (d *draw) everyNowAndThen(then Reaction, on Occasions, n time.Duration) React {
 	f := d.reactToAll(then, on)
 	f.Lately, f.Lasts = d.partOfSpan(timeoutsInSpan), d.partOfSpan(n)
-	if on == "all" {
+	if on == OnAll {
 		f.Rate /= 8
 	}
 	return f
 }
 
 // evenly draws a rule whose faults last for up to twice the n-th part of the span, and follow each other about as often.
-func (d *draw) evenly(then, on string, percent choice.Rate, n time.Duration) React {
+func (d *draw) evenly(then Reaction, on Occasions, percent choice.Rate, n time.Duration) React {
 	f := d.reactToAll(then, on)
 	f.Rate, f.Lately, f.Lasts = percent*choice.Percent, d.partOfSpan(n), d.partOfSpan(n/2)
 	return f
 }
 
 // withStrays adds a few late or repeated messages to the rules in half of the runs.
-func (d *draw) withStrays(then string, rules ...React) []React {
+func (d *draw) withStrays(then Reaction, rules ...React) []React {
 	if d.N(2) == 0 {
 		return rules
 	}
-	on := among(d, "even", "unusual")
+	on := among(d, OnEven, OnUnusual)
 	return append(rules, d.everyNowAndThen(then, on, among[time.Duration](d, 3, 8)))
 }
 
 // bridgesStyle keeps an old leader in touch with one node while the others elect a new one.
 func bridgesStyle(d *draw) []React {
 	cut := d.inLulls(d.partialCut(), among[time.Duration](d, 12, 12, 24))
-	return d.withStrays(among(d, "duplicate", "stray"), cut)
+	return d.withStrays(among(d, ThenDuplicate, ThenStray), cut)
 }
 
 // linksStyle cuts or stalls single links in one direction, so that two nodes disagree about a third.
 func linksStyle(d *draw) []React {
-	then := among(d, "sever", "clog")
+	then := among(d, ThenSever, ThenClog)
 	if !d.allowed.permitsReaction(then) {
-		then = "sever"
+		then = ThenSever
 	}
-	return d.withStrays("stray", d.evenly(then, "even", 70, among[time.Duration](d, 12, 24, 48)))
+	return d.withStrays(ThenStray, d.evenly(then, OnEven, 70, among[time.Duration](d, 12, 24, 48)))
 }
 
 // silencesStyle lets nobody hear the nodes that reach some steps of the protocol, while these still hear the others.
 func silencesStyle(d *draw) []React {
-	silence := d.evenly("silence", "even", 60, timeoutsInSpan)
+	silence := d.evenly(ThenSilence, OnEven, 60, timeoutsInSpan)
 	silence.Share, silence.Lasts = 50*choice.Percent, d.partOfSpan(among[time.Duration](d, 2, 3, 6))
 	return []React{silence}
 }
@@ -60,35 +60,35 @@ func silencesStyle(d *draw) []React {
 // sleepersStyle has one sleeper at a time, a few stray messages in the recovery, and little else.
 func sleepersStyle(d *draw) []React {
 	n := among[time.Duration](d, 6, 8, 8, 12)
-	then := "sleep"
+	then := ThenSleep
 	if !d.allowed.permitsReaction(then) || d.shape.MaxDelay > 0 { // no message could wait for the sleeper
-		then = "nap"
+		then = ThenNap
 	}
-	on := among(d, "even", "even", "unusual")
+	on := among(d, OnEven, OnEven, OnUnusual)
 	rules := []React{d.evenly(then, on, among[choice.Rate](d, 60, 100), n)}
 
 	if d.N(2) == 1 {
-		rules = append(rules, d.evenly("stray", "unusual", among[choice.Rate](d, 60, 100), n))
+		rules = append(rules, d.evenly(ThenStray, OnUnusual, among[choice.Rate](d, 60, 100), n))
 	}
 	if d.N(3) > 0 {
-		rules = append(rules, d.evenly("miss", "unusual", among[choice.Rate](d, 40, 80), n))
+		rules = append(rules, d.evenly(ThenMiss, OnUnusual, among[choice.Rate](d, 40, 80), n))
 	}
-	restart := among(d, "", "", "", "receiver", "outlive")
+	restart := among(d, "", "", "", ThenReceiver, ThenOutlive)
 	switch restart {
-	case "receiver": // it ends at once, so it can be frequent
-		rules = append(rules, d.evenly(restart, "even", 100, n<<d.N(2)))
-	case "outlive":
-		rules = append(rules, d.evenly(restart, "even", among[choice.Rate](d, 25, 60), n))
+	case ThenReceiver: // it ends at once, so it can be frequent
+		rules = append(rules, d.evenly(restart, OnEven, 100, n<<d.N(2)))
+	case ThenOutlive:
+		rules = append(rules, d.evenly(restart, OnEven, among[choice.Rate](d, 25, 60), n))
 	}
 	return rules
 }
 
 // receiversStyle restarts nodes just after they have got a message, so that they forget what its sender relies on.
 func receiversStyle(d *draw) []React {
-	restart := d.everyNowAndThen("receiver", among(d, "even", "unusual"), timeoutsInSpan)
+	restart := d.everyNowAndThen(ThenReceiver, among(d, OnEven, OnUnusual), timeoutsInSpan)
 	restart.Lately = d.partOfSpan(among[time.Duration](d, 16, 48))
 	rules := []React{restart}
-	lull := among(d, "", "crash", "partition", d.partialCut())
+	lull := among(d, "", ThenCrash, ThenPartition, d.partialCut())
 	if lull != "" {
 		rules = append(rules, d.inLulls(lull, 24))
 	}
@@ -97,16 +97,16 @@ func receiversStyle(d *draw) []React {
 
 // disksStyle tears writes, and has many crashes besides. So it is not wasted on servers that use no disk.
 func disksStyle(d *draw) []React {
-	tear := d.reactToAll("tear", "all")
+	tear := d.reactToAll(ThenTear, OnAll)
 	tear.Disks = true
 	rules := []React{tear}
 	if d.N(2) == 1 {
-		rules = append(rules, d.inLulls("crash", among[time.Duration](d, 24, 48)))
+		rules = append(rules, d.inLulls(ThenCrash, among[time.Duration](d, 24, 48)))
 	}
-	then := among(d, "crash", "crash", "interrupt", "")
+	then := among(d, ThenCrash, ThenCrash, ThenInterrupt, "")
 	if then != "" {
-		crash := d.everyNowAndThen(then, "all", among[time.Duration](d, 8, 48))
-		crash.Disks = then == "interrupt" // between the steps in which a file is replaced
+		crash := d.everyNowAndThen(then, OnAll, among[time.Duration](d, 8, 48))
+		crash.Disks = then == ThenInterrupt // between the steps in which a file is replaced
 		rules = append(rules, crash)
 	}
 	return rules
@@ -114,16 +114,16 @@ func disksStyle(d *draw) []React {
 
 // latecomersStyle only changes the order in which nodes get their messages, and lets the protocol run at full speed.
 func latecomersStyle(d *draw) []React {
-	overtake := d.evenly("overtake", among(d, "even", "even", "all"), 100, 16<<(2*d.N(3)))
+	overtake := d.evenly(ThenOvertake, among(d, OnEven, OnEven, OnAll), 100, 16<<(2*d.N(3)))
 	overtake.Share, overtake.Lasts = among(d, choice.Always, 40*choice.Percent), d.partOfSpan(8<<(2*d.N(2)))
-	lag := d.reactToAll("lag", "all")
+	lag := d.reactToAll(ThenLag, OnAll)
 	lag.Lasts = d.partOfSpan(among[time.Duration](d, 8, 8, 16))
 	return among(d, []React{overtake}, []React{lag}, []React{lag, overtake})
 }
 
 // roundsStyle is for protocols in which all nodes count votes. In others it drops heartbeats and retries.
 func roundsStyle(d *draw) []React {
-	hide := d.reactToAll("hide", "all")
+	hide := d.reactToAll(ThenHide, OnAll)
 	hide.Lately = d.partOfSpan(timeoutsInSpan)
 	return []React{hide}
 }

@@ -3,29 +3,30 @@ package faults
 import (
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
 // Outage is a fault of another kind that does not end with the span. In a run of package scenarios, the fault phase goes
 // on until the entry ends, and the bound on recovery then allows for backoff. With "api", each request gets a 503.
 type Outage struct {
-	Node   sim.NodeID `json:"node" doc:"the server that is unavailable"`
-	Then   string     `json:"then" doc:"the kind of fault" range:"crash|kill|stop|isolate|dbrestart|api"`
-	Events int        `json:"events,omitempty" doc:"how many events the time after the span may cost before the outage is cut short; any if it is missing" range:"1..1000000000"`
+	Node   sim.NodeID   `json:"node" doc:"the server that is unavailable"`
+	Then   faultkind.ID `json:"then" doc:"the kind of fault" range:"crash|kill|stop|isolate|dbrestart|api"`
+	Events int          `json:"events,omitempty" doc:"how many events the time after the span may cost before the outage is cut short; any if it is missing" range:"1..1000000000"`
 }
 
 // plain returns the fault that does the same within the span.
 func (f Outage) plain() Fault {
 	switch f.Then {
-	case "kill":
+	case faultkind.Kill:
 		return Kill{[]sim.NodeID{f.Node}}
-	case "stop":
+	case faultkind.Stop:
 		return Stop{f.Node, fullGrace}
-	case "isolate":
+	case faultkind.Isolate:
 		return Isolate{f.Node}
-	case "dbrestart":
+	case faultkind.DBRestart:
 		return DBRestart{f.Node}
-	case "api":
+	case faultkind.API:
 		return API{Node: f.Node, Then: "503"}
 	default:
 		return Crash{[]sim.NodeID{f.Node}}

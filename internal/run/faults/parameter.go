@@ -113,6 +113,9 @@ func short(d time.Duration) string {
 // of that shape.
 func (p *Parameter) check(v reflect.Value, s Shape) error {
 	value := v.Interface()
+	if v.Kind() == reflect.String { // also of a named type
+		value = v.String()
+	}
 	want := func(bad string) error {
 		return fmt.Errorf("%s: %s: want %s", p.ID, bad, p.want(strconv.Itoa(s.Nodes), value))
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -85,7 +86,7 @@ func (s *pivoting) holdRequest(src *source, p *engine.Operation) {
 		return
 	}
 	b := &batch{from: sim.NodeID(p.Peer), to: src.Node, period: s.number, strike: len(s.strikes), release: p.Now + time.Duration(s.Lasts)}
-	o.strikeMessage("delay", time.Duration(s.Lasts), p)
+	o.strikeMessage(faultkind.Delay, time.Duration(s.Lasts), p)
 	s.links.held = append(s.links.held, b)
 	s.noteFlight(b, p)
 }

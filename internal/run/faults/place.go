@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
@@ -44,11 +45,15 @@ type Place struct {
 	Waits Duration   `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
+// Operation and Then are strings because users set them.
+func (f *Place) op() opkind.ID      { return opkind.ID(f.Operation) }
+func (f *Place) then() faultkind.ID { return faultkind.ID(f.Then) }
+
 // An aim says how a kind of fault is aimed at an operation. With its line in aims, a kind takes part in sweeps.
 type aim struct {
-	kind          string
+	kind          faultkind.ID
 	verb          string
-	before, after []string      // the operations at which it makes a difference
+	before, after []opkind.ID   // the operations at which it makes a difference
 	lasts         time.Duration // in a sweep; 0 if it ends with the operation
 	lingers       bool          // it may leave damage that shows only after a crash
 	fault         func(f Place) Fault
@@ -56,42 +61,42 @@ type aim struct {
 
 // Groups of operations.
 var (
-	changes   = []string{"create", "write", "truncate", "sync", "rename", "remove"}
-	metadata  = []string{"create", "truncate", "rename", "remove"}
-	connected = []string{"send", "request", "message", "incoming"}
-	outputs   = []string{"message", "send", "datagram"}
-	letters   = []string{"message", "incoming", "datagram"}
+	changes   = []opkind.ID{opkind.Create, opkind.Write, opkind.Truncate, opkind.Sync, opkind.Rename, opkind.Remove}
+	metadata  = []opkind.ID{opkind.Create, opkind.Truncate, opkind.Rename, opkind.Remove}
+	connected = []opkind.ID{opkind.Send, opkind.Request, opkind.Message, opkind.Incoming}
+	outputs   = []opkind.ID{opkind.Message, opkind.Send, opkind.Datagram}
+	letters   = []opkind.ID{opkind.Message, opkind.Incoming, opkind.Datagram}
 )
 
 var aims = []aim{
-	{kind: "crash", verb: "crash", lasts: 100 * time.Millisecond,
-		before: slices.Concat(changes, outputs, []string{"point"}),
-		after:  slices.Concat(changes, outputs, []string{"read", "receive", "answer"}),
+	{kind: faultkind.Crash, verb: "crash", lasts: 100 * time.Millisecond,
+		before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
+		after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Read, opkind.Receive, opkind.Answer}),
 		fault:  func(f Place) Fault { return Crash{[]sim.NodeID{f.Node}} }},
-	{kind: "kill", verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
-		before: slices.Concat(changes, outputs, []string{"point"}),
-		after:  slices.Concat(changes, outputs, []string{"answer"}),
+	{kind: faultkind.Kill, verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
+		before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
+		after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Answer}),
 		fault:  func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} }},
-	{kind: "stop", verb: "stop", lasts: 100 * time.Millisecond, after: []string{"answer"},
+	{kind: faultkind.Stop, verb: "stop", lasts: 100 * time.Millisecond, after: []opkind.ID{opkind.Answer},
 		fault: func(f Place) Fault { return Stop{f.Node, fullGrace} }},
-	{kind: "pause", verb: "pause", lasts: 2 * time.Second, before: []string{"point"}, after: outputs,
+	{kind: faultkind.Pause, verb: "pause", lasts: 2 * time.Second, before: []opkind.ID{opkind.Point}, after: outputs,
 		fault: func(f Place) Fault { return Pause{f.Node} }},
-	{kind: "syncfailure", verb: "fail", lingers: true, before: []string{"sync"},
+	{kind: faultkind.SyncFailure, verb: "fail", lingers: true, before: []opkind.ID{opkind.Sync},
 		fault: func(f Place) Fault { return SyncFailure{f.Node, choice.Always} }},
-	{kind: "writeerror", verb: "fail", lingers: true,
-		before: append([]string{"write"}, metadata...),
+	{kind: faultkind.WriteError, verb: "fail", lingers: true,
+		before: append([]opkind.ID{opkind.Write}, metadata...),
 		fault: func(f Place) Fault {
-			return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.Operation != "write"}
+			return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.op() != opkind.Write}
 		}},
-	{kind: "readerror", verb: "fail", before: []string{"read"},
+	{kind: faultkind.ReadError, verb: "fail", before: []opkind.ID{opkind.Read},
 		fault: func(f Place) Fault { return ReadError{Node: f.Node, Rate: choice.Always} }},
-	{kind: "diskfull", verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
-		before: []string{"create", "write", "truncate"},
+	{kind: faultkind.DiskFull, verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
+		before: []opkind.ID{opkind.Create, opkind.Write, opkind.Truncate},
 		fault:  func(f Place) Fault { return DiskFull{f.Node} }},
-	{kind: "disklimit", verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
-		before: []string{"create", "write"},
+	{kind: faultkind.DiskLimit, verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
+		before: []opkind.ID{opkind.Create, opkind.Write},
 		fault: func(f Place) Fault {
-			if f.Operation == "create" {
+			if f.op() == opkind.Create {
 				return DiskLimit{f.Node, "inodes", 0}
 			}
 			if f.Strike { // it is aimed at a write that reaches into the next block
@@ -99,21 +104,21 @@ var aims = []aim{
 			}
 			return DiskLimit{f.Node, "bytes", simdisk.BlockSize} // so that a large write is short
 		}},
-	{kind: "reset", verb: "reset the connection of", before: connected,
+	{kind: faultkind.Reset, verb: "reset the connection of", before: connected,
 		fault: func(f Place) Fault { return f.reset() }},
-	{kind: "stall", verb: "stall a connection of", lasts: 2 * time.Second, before: connected,
+	{kind: faultkind.Stall, verb: "stall a connection of", lasts: 2 * time.Second, before: connected,
 		fault: func(f Place) Fault { return Stall(f.reset()) }},
-	{kind: "loss", verb: "drop", before: letters,
+	{kind: faultkind.Loss, verb: "drop", before: letters,
 		fault: func(Place) Fault { return Loss{Rate: choice.Always} }},
-	{kind: "duplicate", verb: "duplicate", before: letters,
+	{kind: faultkind.Duplicate, verb: "duplicate", before: letters,
 		fault: func(Place) Fault { return Duplicate{Rate: choice.Always} }},
-	{kind: "delay", verb: "delay", before: letters,
+	{kind: faultkind.Delay, verb: "delay", before: letters,
 		fault: func(Place) Fault { return Delay{Rate: choice.Always, By: Duration(time.Second)} }},
 }
 
 // reset selects the message of the operation.
 func (f Place) reset() Reset {
-	if f.Operation == "request" || f.Operation == "incoming" {
+	if f.op() == opkind.Request || f.op() == opkind.Incoming {
 		return Reset{Node: f.Node, When: "receives", Times: 1, Clients: true}
 	}
 	return Reset{Node: f.Node, When: "sends", Times: 1}
@@ -121,7 +126,7 @@ func (f Place) reset() Reset {
 
 // aim returns nil if the kind cannot be aimed.
 func (f Place) aim() *aim {
-	if i := slices.IndexFunc(aims, func(a aim) bool { return a.kind == f.Then }); i >= 0 {
+	if i := slices.IndexFunc(aims, func(a aim) bool { return a.kind == f.then() }); i >= 0 {
 		return &aims[i]
 	}
 	return nil
@@ -130,10 +135,10 @@ func (f Place) aim() *aim {
 // target names the operation: "1st write in wal.Append".
 func (f Place) target() string {
 	what, in := prose.Ordinal(f.Times)+" "+f.Operation, ""
-	if f.Operation == "incoming" {
+	if f.op() == opkind.Incoming {
 		what += " message"
 	}
-	if f.Operation == "answer" {
+	if f.op() == opkind.Answer {
 		what += " to a client"
 	}
 	if f.To != 0 {
@@ -141,11 +146,11 @@ func (f Place) target() string {
 	}
 	switch {
 	case f.In == "":
-	case f.Operation == "point":
+	case f.op() == opkind.Point:
 		in = fmt.Sprintf(" named %q", f.In)
-	case f.Operation == "message" || f.Operation == "incoming":
+	case f.op() == opkind.Message || f.op() == opkind.Incoming:
 		in = " of type " + f.In
-	case f.Operation == "request":
+	case f.op() == opkind.Request:
 		in = " from " + f.In
 	default:
 		in = " in " + f.In
@@ -170,7 +175,7 @@ func (f Place) instruction() string {
 		verb = a.verb
 	}
 	switch {
-	case f.By > 0 && f.Then == "duplicate":
+	case f.By > 0 && f.then() == faultkind.Duplicate:
 		return fmt.Sprintf("duplicate node %v's %s, with the copy %v later", f.Node, f.target(), f.By)
 	case f.By > 0:
 		return fmt.Sprintf("delay node %v's %s by %v", f.Node, f.target(), f.By)
@@ -192,13 +197,13 @@ func (f Place) prepare(in *Injector) {
 
 // named reports whether the operation is a message or a point, which have names in place of code locations.
 func (f Place) named() bool {
-	return f.Operation == "message" || f.Operation == "incoming" || f.Operation == "point"
+	return f.op() == opkind.Message || f.op() == opkind.Incoming || f.op() == opkind.Point
 }
 
 func (f Place) inject(in *Injector) (cancel func()) {
 	entry, left := in.current, f.Times
 	cancel = watch.AtMessages(in.world, func(p *engine.Operation) {
-		wanted := p.Op == f.Operation || p.Answers && f.Operation == "answer"
+		wanted := p.Op == f.op() || p.Answers && f.op() == opkind.Answer
 		goesElsewhere := f.To != 0 && p.OtherEnd != int(f.To)
 		if p.Node != int(f.Node) || !wanted || goesElsewhere {
 			return
@@ -222,7 +227,7 @@ func (f Place) meet(in *Injector, entry int, p *engine.Operation) {
 	switch {
 	case f.By > 0:
 		f.setFate(in, entry, p)
-		in.counts[f.Then]++
+		in.count(f.then())
 	case f.After:
 		p.Done = append(p.Done, func(now time.Duration) { f.strike(in, entry, now) })
 	default:
@@ -235,12 +240,12 @@ func (f Place) meet(in *Injector, entry int, p *engine.Operation) {
 
 // setFate injects a fault of one message, which needs no condition of the network.
 func (f Place) setFate(in *Injector, entry int, p *engine.Operation) {
-	switch f.Then {
-	case "loss":
+	switch f.then() {
+	case faultkind.Loss:
 		p.Fate.Lost = true
-	case "delay":
+	case faultkind.Delay:
 		p.Fate.Late = time.Duration(f.By)
-	case "duplicate":
+	case faultkind.Duplicate:
 		p.Fate.Copy = time.Duration(f.By)
 	}
 	in.hit(entry, p.Now)
@@ -256,7 +261,7 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 	switch fault := f.aim().fault(f); fault.(type) {
 	case Crash:
 		in.world.RedrawCrashes(int(f.Node), f.Outcome)
-		a.heal = in.hold("crash", f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
+		a.heal = in.hold(faultkind.Crash, f.Node, func() { in.world.CrashAt(now, f.Node) }, func() { in.restart(f.Node) })
 	case Kill:
 		a.heal = in.kill(f.Node, now)
 	case Stop: // a signal arrives between two handlers
@@ -265,12 +270,12 @@ func (f Place) strike(in *Injector, entry int, now time.Duration) (end func()) {
 				life.Of(in.world, f.Node).Stop(time.Duration(fullGrace))
 			}
 		}
-		a.heal = in.hold("stop", f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })
+		a.heal = in.hold(faultkind.Stop, f.Node, func() { in.world.At(now, stop) }, func() { in.restart(f.Node) })
 	default:
 		a.heal = in.injectAs(in.effects[entry].event, fault)
 	}
 	in.hit(entry, now)
-	in.counts[f.Then]++
+	in.count(f.then())
 	in.active = append(in.active, a)
 	if f.Lasts > 0 {
 		in.world.At(now+time.Duration(f.Lasts), func() { in.end(a) })
@@ -283,19 +288,21 @@ func (f Place) check(Shape) error {
 	if a == nil {
 		var kinds []string
 		for _, a := range aims {
-			kinds = append(kinds, a.kind)
+			kinds = append(kinds, string(a.kind))
 		}
 		return fmt.Errorf("then: %q: want one of %s", f.Then, strings.Join(kinds, ", "))
 	}
+	operations := slices.Concat(a.before, a.after)
 	switch {
-	case !slices.Contains(slices.Concat(a.before, a.after), f.Operation):
+	case !slices.Contains(operations, f.op()):
+		slices.Sort(operations)
 		return fmt.Errorf("operation: %s has no effect at %q: want one of %s", f.Then, f.Operation,
-			strings.Join(slices.Compact(sorted.From(slices.Values(slices.Concat(a.before, a.after)))), ", "))
-	case f.To != 0 && f.Operation != "send":
+			prose.Join(slices.Compact(operations), ", "))
+	case f.To != 0 && f.op() != opkind.Send:
 		return fmt.Errorf("to: %v: want none, because %s is no send", f.To, f.Operation)
-	case f.Outcome > 0 && f.Then != "crash":
+	case f.Outcome > 0 && f.then() != faultkind.Crash:
 		return fmt.Errorf("outcome: %d: want none, because %s is no crash", f.Outcome, f.Then)
-	case f.By > 0 && (f.Then != "delay" && f.Then != "duplicate" || f.Operation == "datagram"):
+	case f.By > 0 && (f.then() != faultkind.Delay && f.then() != faultkind.Duplicate || f.op() == opkind.Datagram):
 		return fmt.Errorf("by: %v: want none, because it is only for a delay or duplicate of the message of a node", f.By)
 	case a.lasts > 0 && f.Lasts == 0:
 		return errors.New("lasts: missing or 0s: want 1ns to 1h")

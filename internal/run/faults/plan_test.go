@@ -74,7 +74,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 	drawn := make(map[string]int)
 	for seed := range choice.Seed(200) {
 		for _, e := range swarm.Draw(seed, shape) {
-			drawn[faults.KindOf(e.Fault)]++
+			drawn[string(faults.KindOf(e.Fault))]++
 		}
 	}
 	for _, kind := range faults.Kinds() {
@@ -100,7 +100,7 @@ func TestProfilesDrawNothingThatAShapeIsWithout(t *testing.T) {
 		}
 		for seed := range choice.Seed(100) {
 			for _, e := range profile.Draw(seed, shape) {
-				if slices.Contains(shape.Without, faults.KindOf(e.Fault)) {
+				if slices.Contains(shape.Without, string(faults.KindOf(e.Fault))) {
 					t.Fatalf("%s drew %v", profile.ID, e)
 				}
 			}
@@ -114,7 +114,8 @@ func TestSwarmDrawsOnlySomeKindsInEachPlan(t *testing.T) {
 	for _, kind := range faults.Kinds() {
 		without := 0
 		for seed := range choice.Seed(100) {
-			if !slices.ContainsFunc(swarm.Draw(seed, shape), func(e faults.Entry) bool { return faults.KindOf(e.Fault) == kind.ID }) {
+			if !slices.ContainsFunc(swarm.Draw(seed, shape),
+				func(e faults.Entry) bool { return string(faults.KindOf(e.Fault)) == kind.ID }) {
 				without++
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
 )
@@ -29,8 +30,11 @@ type Point struct {
 	Lasts  Duration     `json:"lasts" doc:"for how long" range:"1ns..876000h"`
 }
 
+// Then is a string because users set it.
+func (f Point) then() faultkind.ID { return faultkind.ID(f.Then) }
+
 // pointActions are the values of [Point.Then] that are drawn first: see [Plan.killAtPoints].
-var pointActions = []string{"crash", "pause"}
+var pointActions = []faultkind.ID{faultkind.Crash, faultkind.Pause}
 
 // String implements [Fault].
 func (f Point) String() string {
@@ -55,13 +59,13 @@ func (f Point) inject(in *Injector) func() {
 	return wait(in.world, f.Node, f.Times, name, func(now time.Duration) {
 		in.hit(entry, now)
 		heal := each(f.Nodes, func(node sim.NodeID) (heal func()) {
-			switch f.Then {
-			case "pause":
+			switch f.then() {
+			case faultkind.Pause:
 				return Pause{node}.inject(in)
-			case "kill":
+			case faultkind.Kill:
 				return in.kill(node, now)
 			}
-			return in.hold("crash", node,
+			return in.hold(faultkind.Crash, node,
 				func() { in.world.CrashAt(now, node) },
 				func() { in.restart(node) })
 		})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
@@ -39,7 +40,7 @@ func (f Preempt) inject(in *Injector) func() {
 	})
 }
 
-var preemptions = generator{kind: "preempt", needs: hasThreads, series: (*draw).preemptions, make: (*draw).preempt}
+var preemptions = generator{kind: faultkind.Preempt, needs: hasThreads, series: (*draw).preemptions, make: (*draw).preempt}
 
 // preempt draws the fault for as many nodes as may be paused.
 func (d *draw) preempt() Fault {

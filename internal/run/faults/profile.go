@@ -5,20 +5,52 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
 // A Profile draws random plans with some kinds of fault.
 type Profile struct {
-	ID         string `json:"id"`
-	Summary    string `json:"summary"`
+	ID         ProfileID `json:"id"`
+	Summary    string    `json:"summary"`
 	generators []generator
 	swarm      bool // each plan uses a random half of the generators
 	haste      int  // how many times the length of turns is halved
 	mix        bool // see Pick
 	zoned      bool // its faults strike a large cluster in zones: see [drawZones]
 }
+
+// A ProfileID is the name of a profile, as Setup.Faults and the flag --faults have it.
+type ProfileID string
+
+// These are the [Profiles].
+const (
+	ProfileCalm       ProfileID = "calm"
+	ProfileNetwork    ProfileID = "network"
+	ProfileCrash      ProfileID = "crash"
+	ProfileDisk       ProfileID = "disk"
+	ProfileClock      ProfileID = "clock"
+	ProfileRolling    ProfileID = "rolling"
+	ProfileChaos      ProfileID = "chaos"
+	ProfileSwarm      ProfileID = "swarm"
+	ProfileDeploy     ProfileID = "deploy"
+	ProfileRecovery   ProfileID = "recovery"
+	ProfileConnection ProfileID = "connection"
+	ProfileDatabase   ProfileID = "database"
+	ProfileRestart    ProfileID = "restart"
+	ProfileClockStep  ProfileID = "clockstep"
+	ProfileCloud      ProfileID = "cloud"
+	ProfileMix        ProfileID = "mix"
+)
+
+// The profile "mix" also makes up profiles for single runs.
+const (
+	profileReact  ProfileID = "react"
+	profileJitter ProfileID = "jitter"
+	profileSingle ProfileID = "single"
+	profileTurns  ProfileID = "turns"
+)
 
 // A Shape describes the cluster and the run that a plan is made for.
 type Shape struct {
@@ -74,7 +106,7 @@ type Shape struct {
 
 // A generator draws entries of one kind.
 type generator struct {
-	kind   string
+	kind   faultkind.ID
 	max    uint64 // maximum number of entries with a random time
 	weight int    // how likely it is to make the faults that take turns: see [Profile.turns]
 	// each lists what may have an entry for the whole run instead: one name per
@@ -110,48 +142,48 @@ var profiles = newProfiles()
 
 func newProfiles() []Profile {
 	return []Profile{
-		{ID: "calm", Summary: "no faults"},
-		{ID: "network", Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
+		{ID: ProfileCalm, Summary: "no faults"},
+		{ID: ProfileNetwork, Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
 			"the faults of the profile connection, and those of outside APIs",
 			generators: slices.Concat(networkGenerators, connectionGenerators(false), []generator{apiFailures})},
-		{ID: "crash", Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
+		{ID: ProfileCrash, Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
 			"kills, and stopped programs",
 			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
-		{ID: "disk", Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
+		{ID: ProfileDisk, Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
 			"kills, and reads and writes that fail",
 			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators(false))},
-		{ID: "clock", Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes and goroutines",
+		{ID: ProfileClock, Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes and goroutines",
 			generators: slices.Concat(clockGenerators, []generator{pauses, preemptions})},
-		{ID: "rolling", Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
-		{ID: "chaos", Summary: "all kinds of fault in every run", generators: allGenerators},
-		{ID: "swarm", Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
-		{ID: "deploy", Summary: "graceful stops, rolling upgrades and rollbacks; without programs or versions, as crash",
+		{ID: ProfileRolling, Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
+		{ID: ProfileChaos, Summary: "all kinds of fault in every run", generators: allGenerators},
+		{ID: ProfileSwarm, Summary: "in each run a random half of all kinds of fault", generators: allGenerators, swarm: true},
+		{ID: ProfileDeploy, Summary: "graceful stops, rolling upgrades and rollbacks; without programs or versions, as crash",
 			generators: deployGenerators},
-		{ID: "recovery", Summary: "kills, reads and writes that fail, and disks that fill up; " +
+		{ID: ProfileRecovery, Summary: "kills, reads and writes that fail, and disks that fill up; " +
 			"slow disks; crashes, with unsynced writes lost or torn",
 			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
-		{ID: "connection", Summary: "single connections that are reset or stall; failing name lookups",
+		{ID: ProfileConnection, Summary: "single connections that are reset or stall; failing name lookups",
 			generators: connectionGenerators(true)},
-		{ID: "database", Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
+		{ID: ProfileDatabase, Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
 			"of a database; connections that are reset or stall, and failing name lookups",
 			generators: slices.Concat(databaseGenerators, connectionGenerators(false))},
-		{ID: "restart", Summary: "stops, kills and crashes just after an answer to a client, and starts that take time; " +
+		{ID: ProfileRestart, Summary: "stops, kills and crashes just after an answer to a client, and starts that take time; " +
 			"without machines, as crash",
 			generators: restartGenerators},
-		{ID: "clockstep", Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
+		{ID: ProfileClockStep, Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
 			"crashes and graceful stops",
 			generators: []generator{clockSteps(true), crashGenerators[0], stops}},
-		{ID: "cloud", Summary: "servers restart with new addresses, and have no name while they are down; " +
+		{ID: ProfileCloud, Summary: "servers restart with new addresses, and have no name while they are down; " +
 			"single connections die without a reset; without machines, as crash",
 			generators: cloudProfile},
-		{ID: "mix", Summary: "each run in another style: faults that react, swarm, chaos, crashes in turn or PCT; " +
+		{ID: ProfileMix, Summary: "each run in another style: faults that react, swarm, chaos, crashes in turn or PCT; " +
 			"for machines also one kind of fault, late messages or no fault, and for programs restarts after answers",
 			generators: slices.Concat(allGenerators, restartGenerators[:2]), mix: true},
 	}
 }
 
 // FindProfile returns the profile with that ID.
-func FindProfile(id string) (Profile, bool) {
+func FindProfile(id ProfileID) (Profile, bool) {
 	for _, p := range profiles {
 		if p.ID == id {
 			return p, true
@@ -171,7 +203,7 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	d := &draw{Stream: new(choice.Stream), shape: shape, allowed: &a, tempo: tempo, badDisk: badDisk}
 	for i := range p.generators {
 		g := &p.generators[i]
-		*d.Stream, d.index = *choice.NewStream(source, "plan", g.kind), 0
+		*d.Stream, d.index = *choice.NewStream(source, "plan", string(g.kind)), 0
 		switch {
 		case !a.generates(g), p.swarm && d.N(2) == 0:
 			continue
@@ -208,8 +240,8 @@ func (a *Allowance) withRequested() Profile {
 	}
 	for i := 0; i < len(kinds) && len(a.shape.With) > 0; i++ {
 		sample, ok := kinds[i].sample.(requestable)
-		has := func(g generator) bool { return g.kind == kinds[i].ID }
-		if ok && a.permits(kinds[i].ID) && !slices.ContainsFunc(p.generators, has) {
+		has := func(g generator) bool { return g.kind == kinds[i].id }
+		if ok && a.permits(kinds[i].id) && !slices.ContainsFunc(p.generators, has) {
 			p.generators = append(slices.Clip(p.generators), sample.generator())
 		}
 	}
@@ -255,7 +287,7 @@ func (g *generator) entry(d *draw) Entry {
 // separate choice for each name in g.each.
 func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 	for i, subject := range g.each(d.shape) {
-		*d.Stream, d.index = *choice.NewStream(source, "plan", g.kind+" "+subject), i
+		*d.Stream, d.index = *choice.NewStream(source, "plan", string(g.kind)+" "+subject), i
 		if d.N(2) == 0 {
 			continue
 		}
@@ -268,11 +300,11 @@ func (g *generator) wholeRun(source choice.Source, d *draw) (plan Plan) {
 
 // Kinds returns the IDs of the kinds of fault that the profile may draw for a
 // shape, in the order of [Kinds]. They lack "react", which only injects others, and "steady", which is no failure.
-func (p Profile) Kinds(shape Shape) []string { return p.Allowance(shape).Kinds() }
+func (p Profile) Kinds(shape Shape) []faultkind.ID { return p.Allowance(shape).Kinds() }
 
 // Kinds is [Profile.Kinds].
-func (a Allowance) Kinds() []string {
-	var ids []string
+func (a Allowance) Kinds() []faultkind.ID {
+	var ids []faultkind.ID
 	p := a.withRequested()
 	d := benignDraw(&a)
 	for i := range p.generators {

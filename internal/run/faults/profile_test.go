@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -29,7 +30,7 @@ func TestProfilesDrawExactlyTheirKinds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		profile := rapid.SampledFrom(faults.Profiles()).Draw(t, "profile")
 		shape := drawShape(t)
-		drawn := make(map[string]bool)
+		drawn := make(map[faultkind.ID]bool)
 		for seed := range choice.Seed(100) {
 			for _, e := range profile.Draw(seed, shape) {
 				drawn[faults.KindOf(e.Fault)] = true

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -57,8 +58,8 @@ import (
 // If Timeout is set, Lately and Lasts are meant for servers with about that timeout. They grow or shrink with it if the
 // timers that the servers set show a longer or shorter one. The Zones of the first React of a plan hold for all.
 type React struct {
-	Then    string         `json:"then" doc:"the reaction, such as partition, restart or delay; the documentation of faults.React has all"`
-	On      string         `json:"on" doc:"the occasions on which it may strike" range:"rare|scarce|broadcast|lull|even|unusual|all"`
+	Then    Reaction       `json:"then" doc:"the reaction, such as partition, restart or delay; the documentation of faults.React has all"`
+	On      Occasions      `json:"on" doc:"the occasions on which it may strike" range:"rare|scarce|broadcast|lull|even|unusual|all"`
 	Share   choice.Rate    `json:"share" doc:"share of the types of message, points and code locations at which it aims"`
 	Pick    int            `json:"pick,omitempty" doc:"each number picks other ones" range:"1..1000000000"`
 	Rate    choice.Rate    `json:"rate" doc:"share of their occasions on which it strikes"`
@@ -75,7 +76,7 @@ type React struct {
 
 // String implements [Fault].
 func (f React) String() string {
-	what := f.Then
+	what := string(f.Then)
 	if r := findReaction(f.Then); r != nil {
 		what = r.text
 	}
@@ -84,14 +85,15 @@ func (f React) String() string {
 		where = "code locations"
 	}
 	switch f.Then {
-	case "buggify":
+	case ThenBuggify:
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
-	case "clientcrash":
+	case ThenClientCrash:
 		return fmt.Sprintf("crash %s, for up to %v, in %v of the operations", strings.Join(f.Clients, " or "), f.Lasts, f.Rate)
-	case "deafen":
+	case ThenDeafen:
 		return fmt.Sprintf("%s, for %v, after watching for %v", what, f.Lasts, f.Lately)
-	case "loss", "miss", "hide", "pivot", "topple", "tear", "shortwrite", "failwrite", "unsync", "restart", "receiver",
-		"writeerror", "readerror", "syncfailure", "reset": // these have no length
+	case ThenLoss, ThenMiss, ThenHide, ThenPivot, ThenTopple, ThenTear, ThenShortWrite, ThenFailWrite, ThenUnsync, ThenRestart,
+		ThenReceiver,
+		ThenWriteError, ThenReadError, ThenSyncFailure, ThenReset: // these have no length
 	default:
 		what += fmt.Sprintf(", for up to %v,", f.Lasts)
 	}
@@ -103,14 +105,14 @@ func (f React) String() string {
 }
 
 // occasions describes the values of [React.On].
-var occasions = map[string]string{
-	"rare":      "the events that a node has not had lately",
-	"scarce":    "the events that are rare in the cluster",
-	"broadcast": "the rare broadcasts, such as that of a new leader",
-	"lull":      "the events that follow a time without faults",
-	"even":      "the events, with each type hit about equally often",
-	"unusual":   "the unusual events, such as elections and recoveries",
-	"all":       "all events",
+var occasions = map[Occasions]string{
+	OnRare:      "the events that a node has not had lately",
+	OnScarce:    "the events that are rare in the cluster",
+	OnBroadcast: "the rare broadcasts, such as that of a new leader",
+	OnLull:      "the events that follow a time without faults",
+	OnEven:      "the events, with each type hit about equally often",
+	OnUnusual:   "the unusual events, such as elections and recoveries",
+	OnAll:       "all events",
 }
 
 func (f React) check(Shape) error {
@@ -119,13 +121,13 @@ func (f React) check(Shape) error {
 	}
 	var names []string
 	for _, r := range reactions {
-		names = append(names, r.name)
+		names = append(names, string(r.name))
 	}
 	return fmt.Errorf("then: %q: want one of %s", f.Then, strings.Join(names, ", "))
 }
 
 // injects reports whether the strikes are, or need, faults of a kind.
-func (f React) injects(kind string) bool {
+func (f React) injects(kind faultkind.ID) bool {
 	r := findReaction(f.Then)
 	return r != nil && slices.Contains(r.kinds, kind)
 }
@@ -143,9 +145,9 @@ func (f React) inject(in *Injector) func() {
 	r := &rule{React: f, given: f, reaction: findReaction(f.Then), reactor: in.reactor, entry: in.current}
 	in.effects[r.entry].begun = false // until it strikes
 	switch f.Then {
-	case "buggify":
+	case ThenBuggify:
 		return r.takeAlternatives()
-	case "clientcrash":
+	case ThenClientCrash:
 		return r.crashInOperations()
 	}
 	in.reactor.add(r)
@@ -180,7 +182,7 @@ func (r *rule) aimsAt(name string) bool {
 
 // appliesTo reports whether the rule may strike at a source of occasions.
 func (r *rule) appliesTo(s *source, cause string) bool {
-	if s.named() == r.Disks || !has(r.Nodes, s.Node) || !slices.Contains(r.reaction.at, s.Operation) {
+	if s.named() == r.Disks || !has(r.Nodes, s.Node) || !slices.Contains(r.reaction.at, s.op()) {
 		return false
 	}
 	if s.In == "" {
@@ -196,11 +198,11 @@ func (r *rule) rateAt(s *source, t *trigger, now, ago time.Duration) choice.Rate
 	switch {
 	case now < r.sparedUntil:
 		return choice.Never
-	case r.On == "even", r.On == "unusual":
+	case r.On == OnEven, r.On == OnUnusual:
 		return r.evenRate(t, now)
-	case r.On == "scarce" && !r.isScarce(s), r.On == "lull" && now-r.lastStrike < lately:
+	case r.On == OnScarce && !r.isScarce(s), r.On == OnLull && now-r.lastStrike < lately:
 		return choice.Never
-	case r.On != "rare" && r.On != "broadcast", ago >= lately:
+	case r.On != OnRare && r.On != OnBroadcast, ago >= lately:
 		return r.Rate
 	}
 	// The square makes what is frequent count for little even in sum. Still a heartbeat is struck now and then, and
@@ -240,7 +242,7 @@ func (r *rule) evenRate(t *trigger, now time.Duration) choice.Rate {
 	lately := time.Duration(r.Lately)
 	interval := (now - r.began + lately) / time.Duration(*t.inCluster)
 	part := int64(min(interval/(2*lately/whole), whole))
-	if r.On == "unusual" {
+	if r.On == OnUnusual {
 		part = part * part / whole
 	}
 	return choice.Rate(int64(r.Rate) * part / whole)

@@ -55,7 +55,7 @@ func pulsers(t *testing.T, source choice.Source, then, on string, node sim.NodeI
 		w.AddNode(name, func() sim.Node { return new(pulser) })
 	}
 	f := faults.React{
-		Then: then, On: on, Share: choice.Always, Rate: choice.Always, Nodes: []sim.NodeID{node},
+		Then: faults.Reaction(then), On: faults.Occasions(on), Share: choice.Always, Rate: choice.Always, Nodes: []sim.NodeID{node},
 		Lately: faults.Duration(500 * time.Millisecond), Lasts: faults.Duration(time.Minute),
 	}
 	return w, faults.Inject(w, w.Servers(), faults.Plan{{Fault: f}})

@@ -13,7 +13,7 @@ import (
 // only just been elected. The reaction "strand" gives actions to both, so that each knows of one that the other lacks.
 
 // strands gets a quarter of the runs of a world with actions.
-var strands = reactStyle{name: "strands", needs: "strand", servers: 2, rules: strandsStyle}
+var strands = reactStyle{name: "strands", needs: ThenStrand, servers: 2, rules: strandsStyle}
 
 func picksStrands(source choice.Source, a *Allowance) bool {
 	return hasActions(a.shape) && strands.fits(a) && choice.NewStream(source, "plan", "strands").N(4) == 3
@@ -21,19 +21,19 @@ func picksStrands(source choice.Source, a *Allowance) bool {
 
 // strandsStyle also disturbs the elections, since the first leader with a complete quorum would repair what has diverged.
 func strandsStyle(d *draw) []React {
-	elected := d.reactToAll("strand", "broadcast")
+	elected := d.reactToAll(ThenStrand, OnBroadcast)
 	elected.Lately, elected.Lasts = d.partOfSpan(256), d.partOfSpan(4)
-	miss := d.reactToAll("miss", "scarce")
+	miss := d.reactToAll(ThenMiss, OnScarce)
 	miss.Rate = 60 * choice.Percent
-	change := d.reactToAll("repartition", "scarce")
+	change := d.reactToAll(ThenRepartition, OnScarce)
 	change.Rate, change.Lasts = 10*choice.Percent, d.partOfSpan(4)
-	return []React{d.inLulls("strand", among[time.Duration](d, 12, 16)), elected, among(d, miss, change)}
+	return []React{d.inLulls(ThenStrand, among[time.Duration](d, 12, 16)), elected, among(d, miss, change)}
 }
 
 // strand cuts off a server, and lets the operator begin an action. The sender of a broadcast keeps the largest minority, which
 // may be enough for it after a change of the members.
 func (o *occasion) strand(p *engine.Operation) {
-	elected := o.On == "broadcast"
+	elected := o.On == OnBroadcast
 	if elected && o.source.In == p.CauseKind { // it only passes on a call for an election
 		return
 	}

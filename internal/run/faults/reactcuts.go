@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/sim"
 )
@@ -129,6 +130,6 @@ func (o *occasion) clog(p *engine.Operation) {
 		return
 	}
 	length := o.longLength()
-	o.strikeMessage("delay", length, p)
+	o.strikeMessage(faultkind.Delay, length, p)
 	o.strikeAt(Entry{soon(p.Now), length, Clog{From: from, To: to}})
 }

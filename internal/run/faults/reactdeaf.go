@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -16,12 +18,12 @@ import (
 func (a *Allowance) withDeafLeader(plan Plan, source choice.Source) Plan {
 	s := a.shape
 	d := &draw{Stream: choice.NewStream(source, "plan", "deaf leader"), shape: s}
-	if s.AllNeeded || s.Nodes < 3 || !a.permits("react") || !a.permitsReaction("deafen") || d.N(16) < 15 {
+	if s.AllNeeded || s.Nodes < 3 || !a.permits(faultkind.React) || !a.permitsReaction(ThenDeafen) || d.N(16) < 15 {
 		return plan
 	}
 	// The partition of [bareCore] would silence the leader too.
-	plan = slices.DeleteFunc(plan, func(e Entry) bool { return KindOf(e.Fault) == "partition" && e.At == s.Span-time.Millisecond })
-	f := d.reactToAll("deafen", "all")
+	plan = slices.DeleteFunc(plan, func(e Entry) bool { return KindOf(e.Fault) == faultkind.Partition && e.At == s.Span-time.Millisecond })
+	f := d.reactToAll(ThenDeafen, OnAll)
 	f.Lately, f.Lasts = d.partOfSpan(16), d.partOfSpan(8)
 	plan = append(plan, Entry{At: round(s.Span-s.Span/8, time.Millisecond), Fault: f}.within(s))
 	plan.Sort()
@@ -39,7 +41,7 @@ func (o *occasion) deafen(first *engine.Operation) {
 	messages := make([]int, len(servers)) // by the index of a server
 	struck := false
 	r.follow = func(s *source, p *engine.Operation) {
-		if struck || s.Operation != "message" || p.Peer > len(servers) {
+		if struck || s.op() != opkind.Message || p.Peer > len(servers) {
 			return
 		}
 		messages[s.Node-1]++

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 )
 
@@ -12,18 +14,23 @@ import (
 // has gone on for a while, and reads its disk again. So these reactions strike twice: at an operation, and later with a crash.
 
 var diskReactions = []reaction{
-	{"tear", "crash a node in a write, and again after some more", []string{"crash", "point", "powerloss"}, []string{"write"},
+	{ThenTear, "crash a node in a write, and again after some more",
+		[]faultkind.ID{faultkind.Crash, faultkind.Point, faultkind.PowerLoss},
+		[]opkind.ID{opkind.Write},
 		eachServer, (*occasion).tear},
-	{"shortwrite", "fill a disk in a write, and crash its node after some more", []string{"disklimit", "crash", "place"},
-		[]string{"write"}, eachServer, (*occasion).cutShort},
-	{"failwrite", "fail a write, and crash its node after some more", []string{"writeerror", "crash", "place"},
+	{ThenShortWrite, "fill a disk in a write, and crash its node after some more",
+		[]faultkind.ID{faultkind.DiskLimit, faultkind.Crash, faultkind.Place},
+		[]opkind.ID{opkind.Write}, eachServer, (*occasion).cutShort},
+	{ThenFailWrite, "fail a write, and crash its node after some more",
+		[]faultkind.ID{faultkind.WriteError, faultkind.Crash, faultkind.Place},
 		changesOfFiles, eachServer, one((*occasion).failWrite)},
-	{"unsync", "kill a node after a write, and crash it before its next sync", []string{"kill", "crash", "point", "place"},
+	{ThenUnsync, "kill a node after a write, and crash it before its next sync",
+		[]faultkind.ID{faultkind.Kill, faultkind.Crash, faultkind.Point, faultkind.Place},
 		changesOfFiles, eachServer, one((*occasion).killUnsynced)},
 }
 
 // changesOfFiles are the operations whose effect needs a sync.
-var changesOfFiles = append([]string{"write"}, metadata...)
+var changesOfFiles = append([]opkind.ID{opkind.Write}, metadata...)
 
 // A harmedLog is the disk of a node that has had the first strike, and not yet the crash.
 type harmedLog struct {
@@ -35,29 +42,29 @@ type harmedLog struct {
 // tear crashes the node just after a write to several sectors. Only such a write can be torn.
 func (o *occasion) tear(p *engine.Operation) {
 	if p.Tearable {
-		o.harm(p, Place{Then: "crash", After: true, Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
+		o.harm(p, Place{Then: string(faultkind.Crash), After: true, Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
 	}
 }
 
 // cutShort leaves a disk no room for the part of a write that needs a new block.
 func (o *occasion) cutShort(p *engine.Operation) {
 	if p.CrossesBlock {
-		o.harm(p, Place{Then: "disklimit", Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
+		o.harm(p, Place{Then: string(faultkind.DiskLimit), Lasts: Duration(time.Millisecond)}, 1+o.someWrites())
 	}
 }
 
 func (o *occasion) failWrite(p *engine.Operation) {
-	o.harm(p, Place{Then: "writeerror"}, o.someWrites())
+	o.harm(p, Place{Then: string(faultkind.WriteError)}, o.someWrites())
 }
 
 // killUnsynced leaves a change in the page cache, where the next incarnation finds it and may take it for durable. The
 // crash comes at the last moment at which it can still undo the change.
 func (o *occasion) killUnsynced(p *engine.Operation) {
 	writes := 0
-	if p.Op != "write" && o.dice.roll(2) == 1 { // the next sync may be that of a file, which saves no name
+	if p.Op != opkind.Write && o.dice.roll(2) == 1 { // the next sync may be that of a file, which saves no name
 		writes = o.someWrites()
 	}
-	o.harm(p, Place{Then: "kill", After: true, Lasts: Duration(time.Millisecond)}, writes)
+	o.harm(p, Place{Then: string(faultkind.Kill), After: true, Lasts: Duration(time.Millisecond)}, writes)
 }
 
 // someWrites draws a value of [harmedLog.writes]. The count includes the write that is struck.
@@ -88,19 +95,19 @@ func (r *rule) crashWhenDue(s *source, p *engine.Operation) {
 	}
 	log := &r.harmed[i]
 	switch {
-	case s.Operation == "write" && log.writes > 1:
+	case s.op() == opkind.Write && log.writes > 1:
 		log.writes--
 		return
-	case s.Operation == "write" && log.writes == 1:
+	case s.op() == opkind.Write && log.writes == 1:
 		victims := []sim.NodeID{s.Node}
 		if log.all {
 			victims = r.Nodes
 		}
 		// By then the write has been synced and acknowledged.
 		r.strikeAt(Entry{soon(p.Now + roundTrips), time.Millisecond, Crash{victims}})
-	case s.Operation == "sync" && log.writes == 0 && p.Cause != "start": // during the start nobody relies on the change
+	case s.op() == opkind.Sync && log.writes == 0 && p.Cause != "start": // during the start nobody relies on the change
 		f := s.Place
-		f.Then, f.Lasts = "crash", Duration(time.Millisecond)
+		f.Then, f.Lasts = string(faultkind.Crash), Duration(time.Millisecond)
 		r.strikeHere(f, p)
 	default:
 		return

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -47,30 +48,30 @@ func reacting(rules func(*draw) []React) generator {
 		}
 		return plan
 	}
-	return generator{kind: "react", series: series, make: func(*draw) Fault { return nil }}
+	return generator{kind: faultkind.React, series: series, make: func(*draw) Fault { return nil }}
 }
 
 // react draws a rule for rare occasions.
-func (d *draw) react(then string) React {
+func (d *draw) react(then Reaction) React {
 	return React{
-		Then: then, On: "rare", Nodes: d.others(0), Pick: 1 + int(d.N(1_000_000)),
+		Then: then, On: OnRare, Nodes: d.others(0), Pick: 1 + int(d.N(1_000_000)),
 		Share: 35 * choice.Percent << d.N(2), Rate: choice.Always / 4 * choice.Rate(2+d.N(3)),
 		Lately: d.partOfSpan(8 << d.N(3)), Lasts: d.partOfSpan(2 << d.N(3)),
 	}
 }
 
 // reactToAll draws a rule that strikes on each of some occasions.
-func (d *draw) reactToAll(then, on string) React {
+func (d *draw) reactToAll(then Reaction, on Occasions) React {
 	f := d.react(then)
 	f.On, f.Share, f.Rate = on, choice.Always, choice.Always
 	return f
 }
 
 // inLulls draws a rule that sets off rare events, after the n-th part of the span without any strike.
-func (d *draw) inLulls(then string, n time.Duration) React {
-	f := d.reactToAll(then, "lull")
+func (d *draw) inLulls(then Reaction, n time.Duration) React {
+	f := d.reactToAll(then, OnLull)
 	f.Lately, f.Lasts = d.partOfSpan(n), d.partOfSpan(4)
-	if then == "crash" || then == "pause" { // these don't end with the next one
+	if then == ThenCrash || then == ThenPause { // these don't end with the next one
 		f.Lasts = f.Lately
 		f.Lately *= 2
 	}
@@ -78,7 +79,7 @@ func (d *draw) inLulls(then string, n time.Duration) React {
 }
 
 // lateMessages draws a rule that strikes at few messages, for up to the whole span.
-func (d *draw) lateMessages(then string) React {
+func (d *draw) lateMessages(then Reaction) React {
 	f := d.react(then)
 	f.Share, f.Rate = choice.Always>>d.N(2), 10*choice.Percent<<d.N(3)
 	f.Lately, f.Lasts = d.partOfSpan(64<<d.N(3)), d.partOfSpan(1<<d.N(4))
@@ -97,19 +98,19 @@ func (d *draw) partOfSpan(n time.Duration) Duration {
 // the shape lacks those. It is a [React], which learns them from the run.
 func (g *generator) withoutNames(d *draw) Plan {
 	s := d.shape
-	if s.Connections || !d.allowed.permits("react") { // the bytes of a connection have no types that it could learn
+	if s.Connections || !d.allowed.permits(faultkind.React) { // the bytes of a connection have no types that it could learn
 		return nil
 	}
 	var f React
 	switch {
-	case g.kind == "point" && len(s.Kinds)+len(s.Points) == 0:
-		f = d.react("interrupt")
+	case g.kind == faultkind.Point && len(s.Kinds)+len(s.Points) == 0:
+		f = d.react(ThenInterrupt)
 		f.Rate, f.Lasts = f.Rate/4, d.partOfSpan(among[time.Duration](d, 10, 100))
-	case g.kind == "mute" && len(s.Kinds) == 0:
-		f = d.reactToAll("loss", "all")
+	case g.kind == faultkind.Mute && len(s.Kinds) == 0:
+		f = d.reactToAll(ThenLoss, OnAll)
 		f.Share, f.Nodes = 20*choice.Percent, []sim.NodeID{d.node()}
-	case g.kind == "buggify" && len(s.Alternatives) == 0:
-		f = d.reactToAll("buggify", "all")
+	case g.kind == faultkind.Buggify && len(s.Alternatives) == 0:
+		f = d.reactToAll(ThenBuggify, OnAll)
 		f.Share, f.Rate = choice.Always>>d.N(2), d.upTo(50*choice.Percent)
 	default:
 		return nil
@@ -117,7 +118,7 @@ func (g *generator) withoutNames(d *draw) Plan {
 	if !d.allowed.permitsReaction(f.Then) || d.N(2) == 0 {
 		return nil
 	}
-	if g.kind == "mute" {
+	if g.kind == faultkind.Mute {
 		return Plan{{At: d.between(0, s.Span*9/10), For: d.length(), Fault: f}}
 	}
 	return Plan{{Fault: f}}

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 )
 
 // A message of an earlier term or ballot does harm only if it arrives during a later election, which takes a
@@ -30,7 +32,7 @@ func (o *occasion) hold(p *engine.Operation) {
 		return
 	}
 	held := heldMessage{strike: len(r.strikes), sent: p.Now, lately: time.Duration(o.Lately), receiver: p.Peer}
-	if p.Op == "incoming" {
+	if p.Op == opkind.Incoming {
 		held.receiver = p.Node
 	} else if r.fromServer(p) && o.dice.roll(2) == 1 {
 		held.request = p.CauseKind
@@ -45,7 +47,7 @@ func (o *occasion) overtake(p *engine.Operation) {
 		return
 	}
 	held := heldMessage{strike: len(o.strikes), sent: p.Now, receiver: p.Peer, events: 1 + o.dice.roll(1<<o.dice.roll(4))}
-	if p.Op == "incoming" {
+	if p.Op == opkind.Incoming {
 		held.receiver = p.Node
 	}
 	o.await(held, o.longLength(), p)
@@ -54,7 +56,7 @@ func (o *occasion) overtake(p *engine.Operation) {
 // await delays the message that is being announced until it is released, but at most for some time.
 func (o *occasion) await(held heldMessage, longest time.Duration, p *engine.Operation) {
 	r := o.reactor
-	o.strikeMessage("delay", longest, p)
+	o.strikeMessage(faultkind.Delay, longest, p)
 	p.Done = append(p.Done, func(time.Duration) {
 		held.flight = r.in.world.LastFlight()
 		if held.flight.Undelayed > 0 {
@@ -72,7 +74,7 @@ func (r *reactor) release(s *source, now, ago time.Duration) {
 		if late >= time.Duration(*delay) { // it has arrived
 			continue
 		}
-		awaited := int(s.Node) == held.receiver && s.Operation != "incoming" && (held.request == "" || held.request == s.In)
+		awaited := int(s.Node) == held.receiver && s.op() != opkind.Incoming && (held.request == "" || held.request == s.In)
 		sameExchange := late <= held.lately/8
 		if awaited && ago >= held.lately && !sameExchange {
 			held.events--

@@ -5,19 +5,21 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
-// A reaction is a value of [React.Then].
+// A reaction says what a [Reaction] does.
 type reaction struct {
-	name  string
+	name  Reaction
 	text  string
-	kinds []string // of fault that a shape must allow for it
-	at    []string // the operations at which it strikes
-	scope scope    // of a strike, if there are zones
+	kinds []faultkind.ID // of fault that a shape must allow for it
+	at    []opkind.ID    // the operations at which it strikes
+	scope scope          // of a strike, if there are zones
 
 	// strike is called for each pass of an occasion.
 	strike func(o *occasion, p *engine.Operation)
@@ -25,58 +27,88 @@ type reaction struct {
 
 // Groups of operations.
 var (
-	sent         = []string{"message"}
-	nodeMessages = []string{"message", "incoming"}
-	ownSteps     = slices.Concat(changes, outputs, []string{"point"})
+	sent         = []opkind.ID{opkind.Message}
+	nodeMessages = []opkind.ID{opkind.Message, opkind.Incoming}
+	ownSteps     = slices.Concat(changes, outputs, []opkind.ID{opkind.Point})
 )
 
 var reactions = slices.Concat(messageReactions, stepReactions, diskReactions, callReactions)
 
 var messageReactions = []reaction{
-	{"loss", "drop messages", []string{"loss"}, nodeMessages, eachMessage, most((*occasion).drop)},
-	{"delay", "delay messages", []string{"delay"}, nodeMessages, eachMessage, most((*occasion).delay)},
-	{"hold", "hold messages until more rare events have passed", []string{"delay"}, nodeMessages, eachMessage, most((*occasion).hold)},
-	{"duplicate", "repeat messages later", []string{"duplicate", "delay"}, nodeMessages, eachMessage, most((*occasion).repeat)},
-	{"miss", "drop single messages", []string{"loss"}, nodeMessages, eachMessage, half((*occasion).drop)},
-	{"stray", "delay single messages", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).stray)},
-	{"overtake", "let other messages overtake single ones", []string{"delay"}, nodeMessages, eachMessage, half((*occasion).overtake)},
-	{"lag", "delay the messages that get no answer", []string{"delay"}, sent, eachMessage, (*occasion).lag},
-	{"pivot", "let a bare quorum talk, and change it", []string{"partition", "loss", "delay", "hold"}, sent,
-		wholeZone, first((*occasion).beginPivots)},
-	{"topple", "let a bare quorum talk, and change it with restarts", []string{"partition", "loss", "delay", "hold", "crash"}, sent,
-		wholeZone, first((*occasion).beginPivots)},
-	{"hide", "hide the quorum of each round from some nodes", []string{"loss"}, sent, wholeZone, first((*occasion).joinWave)},
+	{ThenLoss, "drop messages", []faultkind.ID{faultkind.Loss},
+		nodeMessages, eachMessage, most((*occasion).drop)},
+	{ThenDelay, "delay messages", []faultkind.ID{faultkind.Delay},
+		nodeMessages, eachMessage, most((*occasion).delay)},
+	{ThenHold, "hold messages until more rare events have passed", []faultkind.ID{faultkind.Delay},
+		nodeMessages, eachMessage, most((*occasion).hold)},
+	{ThenDuplicate, "repeat messages later", []faultkind.ID{faultkind.Duplicate, faultkind.Delay},
+		nodeMessages, eachMessage, most((*occasion).repeat)},
+	{ThenMiss, "drop single messages", []faultkind.ID{faultkind.Loss},
+		nodeMessages, eachMessage, half((*occasion).drop)},
+	{ThenStray, "delay single messages", []faultkind.ID{faultkind.Delay},
+		nodeMessages, eachMessage, half((*occasion).stray)},
+	{ThenOvertake, "let other messages overtake single ones", []faultkind.ID{faultkind.Delay},
+		nodeMessages, eachMessage, half((*occasion).overtake)},
+	{ThenLag, "delay the messages that get no answer", []faultkind.ID{faultkind.Delay},
+		sent, eachMessage, (*occasion).lag},
+	{ThenPivot, "let a bare quorum talk, and change it",
+		[]faultkind.ID{faultkind.Partition, faultkind.Loss, faultkind.Delay, faultkind.Hold},
+		sent, wholeZone, first((*occasion).beginPivots)},
+	{ThenTopple, "let a bare quorum talk, and change it with restarts",
+		[]faultkind.ID{faultkind.Partition, faultkind.Loss, faultkind.Delay, faultkind.Hold, faultkind.Crash},
+		sent, wholeZone, first((*occasion).beginPivots)},
+	{ThenHide, "hide the quorum of each round from some nodes", []faultkind.ID{faultkind.Loss},
+		sent, wholeZone, first((*occasion).joinWave)},
 }
 
 var stepReactions = []reaction{
-	{"restart", "restart a node at once", []string{"crash"}, ownSteps, eachServer, first((*occasion).restart)},
-	{"crash", "crash a node", []string{"crash"}, ownSteps, wholeZone, first((*occasion).crash)},
-	{"outlive", "restart a node and delay its messages", []string{"crash", "delay"}, sent, eachMessage, (*occasion).outlive},
-	{"interrupt", "crash a node within a handler", []string{"crash", "point"}, ownSteps, eachServer, one((*occasion).interrupt)},
-	{"receiver", "restart the receiver", []string{"crash"}, sent, eachServer, one((*occasion).restartReceiver)},
-	{"pause", "pause a node", []string{"pause"}, ownSteps, wholeZone, first((*occasion).pause)},
-	{"sleep", "pause one node at a time, and drop or delay some of its messages", []string{"pause", "loss", "delay"}, sent,
-		wholeZone, first((*occasion).sleep)},
-	{"nap", "pause one node at a time, and drop some of its messages", []string{"pause", "loss"}, sent,
-		wholeZone, first((*occasion).sleep)},
-	{"partition", "cut off a node", []string{"partition"}, ownSteps, wholeZone, first((*occasion).partition)},
-	{"repartition", "partition the servers anew", []string{"partition"}, ownSteps, wholeZone, first((*occasion).repartition)},
-	{"oneway", "cut off a node in one direction", []string{"oneway"}, ownSteps, wholeZone, first((*occasion).oneWay)},
-	{"bridge", "cut off a node from some others", []string{"bridge"}, ownSteps, wholeZone, first((*occasion).bridge)},
-	{"silence", "let nobody hear a node", []string{"oneway", "loss"}, sent, wholeZone, (*occasion).silence},
-	{"deafen", "let the busiest server hear no other one", []string{"oneway"}, sent, wholeZone, first((*occasion).deafen)},
-	{"sever", "cut one direction of a link", []string{"oneway", "loss"}, sent, wholeZone, one((*occasion).sever)},
-	{"clog", "stall one direction of a link", []string{"clog", "delay"}, sent, eachServer, one((*occasion).clog)},
-	{"clientpause", "pause a client", []string{"clientpause", "pause", "delay"}, nodeMessages, wholeZone, first((*occasion).pauseClient)},
-	{"clientcut", "cut off a client", []string{"clientcut", "partition", "loss"}, nodeMessages, wholeZone, first((*occasion).cutClient)},
-	{"strand", "cut off a node and let the operator begin an action", []string{"partition", "action"}, sent,
-		wholeZone, first((*occasion).strand)},
-	{"clientcrash", "crash a client in an operation", []string{"clientcrash"}, nil, wholeZone, nil},
-	{"buggify", "take rare code paths", []string{"buggify"}, nil, wholeZone, nil},
+	{ThenRestart, "restart a node at once", []faultkind.ID{faultkind.Crash},
+		ownSteps, eachServer, first((*occasion).restart)},
+	{ThenCrash, "crash a node", []faultkind.ID{faultkind.Crash},
+		ownSteps, wholeZone, first((*occasion).crash)},
+	{ThenOutlive, "restart a node and delay its messages", []faultkind.ID{faultkind.Crash, faultkind.Delay},
+		sent, eachMessage, (*occasion).outlive},
+	{ThenInterrupt, "crash a node within a handler", []faultkind.ID{faultkind.Crash, faultkind.Point},
+		ownSteps, eachServer, one((*occasion).interrupt)},
+	{ThenReceiver, "restart the receiver", []faultkind.ID{faultkind.Crash},
+		sent, eachServer, one((*occasion).restartReceiver)},
+	{ThenPause, "pause a node", []faultkind.ID{faultkind.Pause},
+		ownSteps, wholeZone, first((*occasion).pause)},
+	{ThenSleep, "pause one node at a time, and drop or delay some of its messages",
+		[]faultkind.ID{faultkind.Pause, faultkind.Loss, faultkind.Delay},
+		sent, wholeZone, first((*occasion).sleep)},
+	{ThenNap, "pause one node at a time, and drop some of its messages", []faultkind.ID{faultkind.Pause, faultkind.Loss},
+		sent, wholeZone, first((*occasion).sleep)},
+	{ThenPartition, "cut off a node", []faultkind.ID{faultkind.Partition},
+		ownSteps, wholeZone, first((*occasion).partition)},
+	{ThenRepartition, "partition the servers anew", []faultkind.ID{faultkind.Partition},
+		ownSteps, wholeZone, first((*occasion).repartition)},
+	{ThenOneWay, "cut off a node in one direction", []faultkind.ID{faultkind.OneWay},
+		ownSteps, wholeZone, first((*occasion).oneWay)},
+	{ThenBridge, "cut off a node from some others", []faultkind.ID{faultkind.Bridge},
+		ownSteps, wholeZone, first((*occasion).bridge)},
+	{ThenSilence, "let nobody hear a node", []faultkind.ID{faultkind.OneWay, faultkind.Loss},
+		sent, wholeZone, (*occasion).silence},
+	{ThenDeafen, "let the busiest server hear no other one", []faultkind.ID{faultkind.OneWay},
+		sent, wholeZone, first((*occasion).deafen)},
+	{ThenSever, "cut one direction of a link", []faultkind.ID{faultkind.OneWay, faultkind.Loss},
+		sent, wholeZone, one((*occasion).sever)},
+	{ThenClog, "stall one direction of a link", []faultkind.ID{faultkind.Clog, faultkind.Delay},
+		sent, eachServer, one((*occasion).clog)},
+	{ThenClientPause, "pause a client", []faultkind.ID{faultkind.ClientPause, faultkind.Pause, faultkind.Delay},
+		nodeMessages, wholeZone, first((*occasion).pauseClient)},
+	{ThenClientCut, "cut off a client", []faultkind.ID{faultkind.ClientCut, faultkind.Partition, faultkind.Loss},
+		nodeMessages, wholeZone, first((*occasion).cutClient)},
+	{ThenStrand, "cut off a node and let the operator begin an action", []faultkind.ID{faultkind.Partition, faultkind.Action},
+		sent, wholeZone, first((*occasion).strand)},
+	{ThenClientCrash, "crash a client in an operation", []faultkind.ID{faultkind.ClientCrash},
+		nil, wholeZone, nil},
+	{ThenBuggify, "take rare code paths", []faultkind.ID{faultkind.Buggify},
+		nil, wholeZone, nil},
 }
 
 // findReaction returns nil if there is none with that name.
-func findReaction(name string) *reaction {
+func findReaction(name Reaction) *reaction {
 	for i := range reactions {
 		if reactions[i].name == name {
 			return &reactions[i]
@@ -139,10 +171,10 @@ func (o *occasion) length() time.Duration {
 	return max(length.Truncate(time.Millisecond), time.Millisecond)
 }
 
-func (o *occasion) drop(p *engine.Operation)   { o.strikeMessage("loss", 0, p) }
-func (o *occasion) delay(p *engine.Operation)  { o.strikeMessage("delay", o.length(), p) }
-func (o *occasion) stray(p *engine.Operation)  { o.strikeMessage("delay", o.longLength(), p) }
-func (o *occasion) repeat(p *engine.Operation) { o.strikeMessage("duplicate", o.length(), p) }
+func (o *occasion) drop(p *engine.Operation)   { o.strikeMessage(faultkind.Loss, 0, p) }
+func (o *occasion) delay(p *engine.Operation)  { o.strikeMessage(faultkind.Delay, o.length(), p) }
+func (o *occasion) stray(p *engine.Operation)  { o.strikeMessage(faultkind.Delay, o.longLength(), p) }
+func (o *occasion) repeat(p *engine.Operation) { o.strikeMessage(faultkind.Duplicate, o.length(), p) }
 
 // lag delays a message if its type has never made its receiver send anything. Nobody waits for such a message, so the
 // protocol goes on to later steps, with which it may collide: a cleanup, a notification, the second phase of a commit.
@@ -151,7 +183,7 @@ func (o *occasion) lag(p *engine.Operation) {
 	if p.Fate != (simnet.Fate{}) || o.source.Times < examples || p.Peer >= len(o.sources) {
 		return
 	}
-	answers := func(s *source) bool { return s.Operation == "message" && s.hasCause(o.source.In) }
+	answers := func(s *source) bool { return s.op() == opkind.Message && s.hasCause(o.source.In) }
 	if !slices.ContainsFunc(o.sources[p.Peer], answers) {
 		o.stray(p)
 	}
@@ -182,8 +214,8 @@ func (o *occasion) outlive(p *engine.Operation) {
 
 func (o *occasion) interrupt(p *engine.Operation) {
 	f := o.source.Place
-	f.Then, f.Lasts = "crash", Duration(o.length())
-	f.After = f.Operation != "point"
+	f.Then, f.Lasts = string(faultkind.Crash), Duration(o.length())
+	f.After = f.op() != opkind.Point
 	// A crash after an operation on the disk takes effect at the next one that is watched, and a plain plan watches fewer.
 	// A system call has no such lag.
 	if o.Disks && !ability.Any(o.in.world, ability.CallSystem) {

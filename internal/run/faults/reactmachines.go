@@ -4,37 +4,44 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
 
 // callReactions strike at one operation of a disk or a connection, as a sweep does.
 var callReactions = []reaction{
-	atCall("kill", "kill a process after an operation", slices.Concat(changes, outputs), "point"),
-	atCall("writeerror", "fail writes", []string{"write"}),
-	atCall("readerror", "fail reads", []string{"read"}),
-	atCall("syncfailure", "fail syncs", []string{"sync"}),
-	atCall("diskfull", "fill a disk", []string{"create", "write", "truncate"}),
-	atCall("reset", "reset connections", []string{"send"}),
-	atCall("stall", "stall connections", []string{"send"}),
+	atCall(ThenKill, "kill a process after an operation", slices.Concat(changes, outputs), faultkind.Point),
+	atCall(ThenWriteError, "fail writes", []opkind.ID{opkind.Write}),
+	atCall(ThenReadError, "fail reads", []opkind.ID{opkind.Read}),
+	atCall(ThenSyncFailure, "fail syncs", []opkind.ID{opkind.Sync}),
+	atCall(ThenDiskFull, "fill a disk", []opkind.ID{opkind.Create, opkind.Write, opkind.Truncate}),
+	atCall(ThenReset, "reset connections", []opkind.ID{opkind.Send}),
+	atCall(ThenStall, "stall connections", []opkind.ID{opkind.Send}),
 }
 
-// atCall returns the reaction that aims a kind of fault at some operations. It may need further kinds.
-func atCall(kind, text string, operations []string, needs ...string) reaction {
+// atCall returns the reaction that aims the kind of fault with its name at some operations. It may need further kinds.
+func atCall(name Reaction, text string, operations []opkind.ID, needs ...faultkind.ID) reaction {
+	kind := faultkind.ID(name)
 	strike := func(o *occasion, p *engine.Operation) {
 		f := o.source.Place
-		f.Then, f.After = kind, kind == "kill"
+		f.Then, f.After = string(kind), kind == faultkind.Kill
 		if f.aim().lasts > 0 {
 			f.Lasts = Duration(o.length())
 		}
 		o.strikeHere(f, p)
 	}
-	return reaction{name: kind, text: text, kinds: append(needs, kind, "place"), at: operations, scope: eachServer, strike: first(strike)}
+	return reaction{name: name, text: text, kinds: append(needs, kind, faultkind.Place), at: operations, scope: eachServer,
+		strike: first(strike)}
 }
 
 // harmful reports whether the strikes may change the memory or the disk of a node.
 func (f React) harmful() bool {
-	return slices.ContainsFunc([]string{"crash", "kill", "writeerror", "readerror", "syncfailure", "diskfull"}, f.injects)
+	harmful := []faultkind.ID{
+		faultkind.Crash, faultkind.Kill, faultkind.WriteError, faultkind.ReadError, faultkind.SyncFailure, faultkind.DiskFull,
+	}
+	return slices.ContainsFunc(harmful, f.injects)
 }
 
 // sourceOfCall returns the code location of a system call, or nil if no rule could strike there.
@@ -58,19 +65,19 @@ func (r *reactor) sourceOfCall(p *engine.Operation) *source {
 }
 
 // machineReactions are those of the mix for machines, each as often as its weight.
-var machineReactions = []string{
-	"interrupt", "interrupt", "interrupt", "kill", "kill", "writeerror", "syncfailure", "diskfull", "reset",
+var machineReactions = []Reaction{
+	ThenInterrupt, ThenInterrupt, ThenInterrupt, ThenKill, ThenKill, ThenWriteError, ThenSyncFailure, ThenDiskFull, ThenReset,
 }
 
 // clusterReactions are added if there are several servers.
-var clusterReactions = []string{"partition", "partition", "pause", "reset", "stall"}
+var clusterReactions = []Reaction{ThenPartition, ThenPartition, ThenPause, ThenReset, ThenStall}
 
 // reactingOneIn is how rare such runs are in the mix.
 const reactingOneIn = 6
 
 // pickReacting draws whether a run with machines has faults that react, and returns its profile.
 func pickReacting(source choice.Source, a *Allowance) (p Profile, ok bool) {
-	if !a.permits("react") {
+	if !a.permits(faultkind.React) {
 		return p, false
 	}
 	d := choice.NewStream(source, "plan", "reacting")
@@ -81,16 +88,16 @@ func pickReacting(source choice.Source, a *Allowance) (p Profile, ok bool) {
 	if a.shape.Nodes > 1 {
 		allowed = append(allowed, clusterReactions...)
 	}
-	allowed = slices.DeleteFunc(allowed, func(then string) bool {
-		return !a.permitsReaction(then) || then == "interrupt" && !a.permits("place")
+	allowed = slices.DeleteFunc(allowed, func(then Reaction) bool {
+		return !a.permitsReaction(then) || then == ThenInterrupt && !a.permits(faultkind.Place)
 	})
 	if len(allowed) == 0 {
 		return p, false
 	}
 	then := allowed[d.N(uint64(len(allowed)))]
 	rules := func(d *draw) []React { return []React{d.reactToCalls(then)} }
-	p = Profile{ID: "react", generators: []generator{reacting(rules), powerLoss}}
-	aim := Place{Then: then}.aim()
+	p = Profile{ID: profileReact, generators: []generator{reacting(rules), powerLoss}}
+	aim := Place{Then: string(then)}.aim()
 	if aim != nil && aim.lingers {
 		p.generators = append(p.generators, lastCrash)
 	}
@@ -98,9 +105,9 @@ func pickReacting(source choice.Source, a *Allowance) (p Profile, ok bool) {
 }
 
 // reactToCalls draws a rule for rare code locations.
-func (d *draw) reactToCalls(then string) React {
+func (d *draw) reactToCalls(then Reaction) React {
 	f := d.react(then)
-	f.Disks, f.On = true, "rare"
+	f.Disks, f.On = true, OnRare
 	// Clients send in bursts, so even the busiest location rests for a good part of the span.
 	f.Lately = d.partOfSpan(1 << d.N(2))
 	// A small program has ten locations, and a large one hundreds.
@@ -112,7 +119,7 @@ func (d *draw) reactToCalls(then string) React {
 }
 
 // lastCrash shows what earlier faults have left on the disks.
-var lastCrash = generator{kind: "crash", make: crashOfAll, series: func(d *draw) Plan {
+var lastCrash = generator{kind: faultkind.Crash, make: crashOfAll, series: func(d *draw) Plan {
 	if d.N(4) == 0 {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
@@ -127,13 +128,13 @@ func (r *reactor) observe(p *engine.Operation) {
 		r.beginOccasion(s, t, p)
 	}
 	t.passes++
-	if t.passes == 2 && len(t.targets) > 0 && s.Operation == "message" && r.fromServer(p) {
+	if t.passes == 2 && len(t.targets) > 0 && s.op() == opkind.Message && r.fromServer(p) {
 		r.decide(s, t, p.Now, p.Now-t.lastBroadcast, true)
 		t.lastBroadcast = p.Now
 	}
 	for i := range r.struck {
 		o := &r.struck[i]
-		if o.Then == "outlive" && s.Operation == "message" { // that is for all messages of the handler
+		if o.Then == ThenOutlive && s.op() == opkind.Message { // that is for all messages of the handler
 			o.source = s
 		}
 		if o.source == s {
@@ -174,7 +175,7 @@ func (r *reactor) sourceOf(p *engine.Operation) *source {
 func (r *reactor) sourceNamed(p *engine.Operation, name string) *source {
 	known := r.sources[p.Node]
 	for i, s := range known {
-		if s.In == name && s.Operation == p.Op {
+		if s.In == name && s.op() == p.Op {
 			if i > 0 && s.Times > known[i-1].Times { // frequent ones move to the front
 				known[i-1], known[i] = s, known[i-1]
 			}
@@ -184,7 +185,7 @@ func (r *reactor) sourceNamed(p *engine.Operation, name string) *source {
 	if len(known) == mostSources {
 		return nil
 	}
-	s := &source{Place: Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: name, Strike: true}}
+	s := &source{Place: Place{Node: sim.NodeID(p.Node), Operation: string(p.Op), In: name, Strike: true}}
 	s.inCluster = r.counterOf(s)
 	r.sources[p.Node] = append(known, s)
 	return s
@@ -206,12 +207,12 @@ func (r *reactor) counterOf(s *source) *int {
 // during a series of elections.
 func (r *reactor) isScarce(s *source) bool {
 	const factor = 8
-	return s.Operation != "incoming" && *s.inCluster*factor <= r.mostPasses
+	return s.op() != opkind.Incoming && *s.inCluster*factor <= r.mostPasses
 }
 
 // fromServer reports whether the running handler is that of a message between servers.
 func (r *reactor) fromServer(p *engine.Operation) bool {
-	request := func(s *source) bool { return s.Operation == "incoming" && s.In == p.CauseKind }
+	request := func(s *source) bool { return s.op() == opkind.Incoming && s.In == p.CauseKind }
 	return p.Cause != "timer" && p.Cause != "start" && !slices.ContainsFunc(r.sources[p.Node], request)
 }
 
@@ -264,7 +265,7 @@ func (r *reactor) beginOccasion(s *source, t *trigger, p *engine.Operation) {
 func (r *reactor) decide(s *source, t *trigger, now, ago time.Duration, broadcast bool) {
 	for i := range t.targets {
 		target := &t.targets[i]
-		if broadcast != (target.rule.On == "broadcast") {
+		if broadcast != (target.rule.On == OnBroadcast) {
 			continue
 		}
 		target.rule.fitLengths()
@@ -292,7 +293,7 @@ func (r *reactor) aim(s *source, t *trigger) {
 	for _, rule := range r.rules {
 		if rule.appliesTo(s, t.cause) {
 			t.targets = append(t.targets, target{rule: rule})
-			if rule.On == "even" || rule.On == "unusual" {
+			if rule.On == OnEven || rule.On == OnUnusual {
 				t.inCluster = r.counterOfCause(s, t.cause)
 			}
 		}
@@ -316,7 +317,7 @@ func (r *reactor) counterOfCause(s *source, cause string) *int {
 
 // topicAt returns the topic of the choices whether the rule strikes at a trigger.
 func (r *rule) topicAt(s *source, cause string) choice.Topic {
-	subject := r.Then + " " + strconv.Itoa(r.Pick) + ": " + s.Node.String() + " " + s.Operation + " " + s.In + " after " + cause
+	subject := string(r.Then) + " " + strconv.Itoa(r.Pick) + ": " + s.Node.String() + " " + s.Operation + " " + s.In + " after " + cause
 	return choice.NewTopic(watch.StrikeDomain, subject)
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -93,7 +94,7 @@ func (o *occasion) beginPivots(p *engine.Operation) {
 		outside: make([]bool, size), wasOutside: make([]bool, size),
 	}
 	// The odds depend only on the plan, so that it strikes in the same way with other seeds.
-	s.odds = drawPivotOdds(&dice{seed: choice.Seed(o.Pick)}, o.Then == "topple")
+	s.odds = drawPivotOdds(&dice{seed: choice.Seed(o.Pick)}, o.Then == ThenTopple)
 	s.members.pick = s.dice.roll(1 << 16)
 	o.follow = s.observe
 }
@@ -103,10 +104,10 @@ func (s *pivoting) isClient(id sim.NodeID) bool { return int(id) >= len(s.outsid
 // observe is called before each operation of a server. It follows the steps of the protocol, and holds back the messages
 // from and to outsiders.
 func (s *pivoting) observe(src *source, p *engine.Operation) {
-	if src.Operation == "incoming" {
+	if src.op() == opkind.Incoming {
 		s.observeRequest(src, p)
 	}
-	if src.Operation != "message" {
+	if src.op() != opkind.Message {
 		return
 	}
 	sender, receiver := src.Node, sim.NodeID(p.Peer)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/sim"
 )
@@ -105,7 +106,7 @@ func (o *occasion) nextWave(previous *wave, now time.Duration) wave {
 // hideVote drops a message if its wave says so.
 func (r *rule) hideVote(s *source, p *engine.Operation) {
 	receiver := sim.NodeID(p.Peer)
-	if s.Operation != "message" || p.Fate != (simnet.Fate{}) || !has(r.Nodes, s.Node) || !has(r.Nodes, receiver) {
+	if s.op() != opkind.Message || p.Fate != (simnet.Fate{}) || !has(r.Nodes, s.Node) || !has(r.Nodes, receiver) {
 		return
 	}
 	o := occasion{rule: r, source: s}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/sim"
 )
@@ -43,7 +45,7 @@ func (o *occasion) sleep(p *engine.Operation) {
 
 	s := sleeper{node: o.source.Node, until: at + length, lastStep: p.Step, dice: dice{seed: o.dice.seed + 1}}
 	s.withholds = o.dice.roll(2) == 1
-	s.loses = o.Then == "nap" || o.dice.roll(3) > 0
+	s.loses = o.Then == ThenNap || o.dice.roll(3) > 0
 	hearing := o.dice.roll(5)
 	switch hearing {
 	case 1, 2:
@@ -58,7 +60,7 @@ func (o *occasion) sleep(p *engine.Operation) {
 // isolateSleeper drops or delays the last messages of the sleeper, and some of those that are sent to it.
 func (r *rule) isolateSleeper(from *source, p *engine.Operation) {
 	s := &r.sleeper
-	if p.Now >= s.until || from.Operation != "message" || p.Fate != (simnet.Fate{}) {
+	if p.Now >= s.until || from.op() != opkind.Message || p.Fate != (simnet.Fate{}) {
 		return
 	}
 	var lost bool
@@ -67,7 +69,7 @@ func (r *rule) isolateSleeper(from *source, p *engine.Operation) {
 		if !s.withholds || s.dice.roll(5) < 2 {
 			return
 		}
-		lost = r.Then == "nap" || s.dice.roll(4) == 0
+		lost = r.Then == ThenNap || s.dice.roll(4) == 0
 	case r.together(s.node, sim.NodeID(p.Peer)) && s.isDeafTo(r.firstOfZone(from.Node)):
 		lost = s.loses
 	default:
@@ -81,7 +83,7 @@ func (r *rule) isolateSleeper(from *source, p *engine.Operation) {
 	}
 	// The messages that have waited for the sleeper arrive in any order.
 	spread := time.Duration(s.dice.roll(2000)) * time.Microsecond
-	o.strikeMessage("delay", soon(s.until-p.Now)+spread, p)
+	o.strikeMessage(faultkind.Delay, soon(s.until-p.Now)+spread, p)
 }
 
 func (s *sleeper) isDeafTo(sender sim.NodeID) bool { return s.deafTo>>(sender%32)&1 == 1 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim/choice"
 )
 
@@ -11,19 +12,19 @@ import (
 // if its With had them.
 func recoveryGenerators(requested bool) []generator {
 	return []generator{
-		{kind: "kill", max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
-		{kind: "writeerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
+		{kind: faultkind.Kill, max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
+		{kind: faultkind.WriteError, max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
 			f := WriteError{Node: d.node()}
 			f.Rate, f.Once = d.failures()
 			f.Metadata = d.N(2) == 1
 			return f
 		}},
-		{kind: "readerror", max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
+		{kind: faultkind.ReadError, max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
 			f := ReadError{Node: d.node()}
 			f.Rate, f.Once = d.failures()
 			return f
 		}},
-		{kind: "disklimit", max: 1, requested: requested, make: func(d *draw) Fault {
+		{kind: faultkind.DiskLimit, max: 1, requested: requested, make: func(d *draw) Fault {
 			if d.N(3) == 2 {
 				return DiskLimit{d.node(), "inodes", int64(d.N(4))}
 			}
@@ -50,13 +51,13 @@ func (d *draw) moment() time.Duration { return 5 * time.Millisecond << d.N(8) }
 // killAtPoints makes half of the crashes at points kills, if the plan has kills. Few kills at random times come between
 // a write and its sync.
 func (p Plan) killAtPoints(source choice.Source) {
-	if !slices.ContainsFunc(p, func(e Entry) bool { return KindOf(e.Fault) == "kill" }) {
+	if !slices.ContainsFunc(p, func(e Entry) bool { return KindOf(e.Fault) == faultkind.Kill }) {
 		return
 	}
 	draw := choice.NewStream(source, "plan", "kill at points")
 	for i, e := range p {
-		if point, ok := e.Fault.(Point); ok && point.Then == "crash" && draw.N(2) == 1 {
-			point.Then = "kill"
+		if point, ok := e.Fault.(Point); ok && point.then() == faultkind.Crash && draw.N(2) == 1 {
+			point.Then = string(faultkind.Kill)
 			p[i].Fault = point
 		}
 	}
@@ -68,11 +69,11 @@ func (p Plan) killInsteadOfCrashing(a *Allowance) Plan {
 	kept := p[:0]
 	for _, e := range p {
 		point, ok := e.Fault.(Point)
-		if ok && point.Then == "crash" && !a.permitsAtPoint("crash") {
-			point.Then = "kill"
+		if ok && point.then() == faultkind.Crash && !a.permitsAtPoint(faultkind.Crash) {
+			point.Then = string(faultkind.Kill)
 			e.Fault = point
 		}
-		if !ok || a.permitsAtPoint(point.Then) || point.Then == "kill" && slices.Contains(a.Kinds(), "kill") {
+		if !ok || a.permitsAtPoint(point.then()) || point.then() == faultkind.Kill && slices.Contains(a.Kinds(), faultkind.Kill) {
 			kept = append(kept, e)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 func TestWhoGetsTheDemandingKinds(t *testing.T) {
 	const all = "disklimit kill readerror writeerror"
 	for _, test := range []struct {
-		profile string
+		profile faults.ProfileID
 		shape   faults.Shape
 		want    string
 	}{
@@ -34,7 +34,7 @@ func TestWhoGetsTheDemandingKinds(t *testing.T) {
 		atPoints := false
 		for seed := range choice.Seed(30) {
 			for _, e := range profile.Draw(seed, test.shape) {
-				if kind := faults.KindOf(e.Fault); slices.Contains(strings.Fields(all), kind) {
+				if kind := string(faults.KindOf(e.Fault)); slices.Contains(strings.Fields(all), kind) {
 					got = append(got, kind)
 				}
 				point, _ := e.Fault.(faults.Point)

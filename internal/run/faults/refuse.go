@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim/choice"
 )
 
@@ -18,10 +19,10 @@ func (Refuse) inject(in *Injector) func() {
 
 // withRefusals adds a [Refuse] to some of the plans in which servers go down.
 func (a *Allowance) withRefusals(plan Plan, source choice.Source) Plan {
-	if !a.permits("refuse") || choice.NewStream(source, "plan", "refuse").N(8) < 7 {
+	if !a.permits(faultkind.Refuse) || choice.NewStream(source, "plan", "refuse").N(8) < 7 {
 		return plan
 	}
-	crashless := Profile{}.Allowance(Shape{Without: []string{"crash"}})
+	crashless := Profile{}.Allowance(Shape{Without: faultkind.Names(faultkind.Crash)})
 	if crashless.CheckEffects(plan) == nil {
 		return plan
 	}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -17,7 +18,7 @@ func harms(f Fault) []sim.NodeID {
 		}
 		return f.Nodes
 	case Point:
-		if f.Then == "pause" {
+		if f.then() == faultkind.Pause {
 			return nil
 		}
 		return f.Nodes

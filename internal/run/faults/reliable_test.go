@@ -44,7 +44,7 @@ func TestReliableNodesKeepMemoryDiskAndClock(t *testing.T) {
 				case faults.Isolate:
 					seen["isolate"] = seen["isolate"] || f.Node == 1
 				}
-				if seen[faults.KindOf(e.Fault)+" of another"] = len(harmed) > 0; slices.Contains(harmed, 1) {
+				if seen[string(faults.KindOf(e.Fault))+" of another"] = len(harmed) > 0; slices.Contains(harmed, 1) {
 					t.Fatalf("%s, seed %d has %v", profile.ID, seed, e)
 				}
 			}

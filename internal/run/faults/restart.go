@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -33,8 +35,8 @@ func (f SlowStart) inject(in *Injector) func() {
 // restartGenerators are those of the profile "restart". A fault at a random time rarely comes between an acknowledgement
 // and the write that should have preceded it, or within a start.
 var restartGenerators = []generator{
-	{kind: "place", needs: hasSystemCalls, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
-	{kind: "slowstart", needs: hasSystemCalls, each: eachNode, make: func(d *draw) Fault {
+	{kind: faultkind.Place, needs: hasSystemCalls, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
+	{kind: faultkind.SlowStart, needs: hasSystemCalls, each: eachNode, make: func(d *draw) Fault {
 		if slices.Contains(d.shape.Databases, d.self()) {
 			return nil
 		}
@@ -61,12 +63,12 @@ func (d *draw) afterAnswer() Fault {
 	servers := slices.DeleteFunc(d.others(0), func(node sim.NodeID) bool {
 		return slices.Contains(d.shape.Databases, node) || slices.Contains(d.shape.Reliable, node)
 	})
-	if len(servers) == 0 || d.allowed.Excludes("point") {
+	if len(servers) == 0 || d.allowed.Excludes(faultkind.Point) {
 		return nil
 	}
 	node := servers[d.N(uint64(len(servers)))]
-	kinds := slices.DeleteFunc([]string{"crash", "kill", "stop"}, func(kind string) bool {
-		return !d.allowed.permits(kind) || kind == "stop" && d.shape.versions(node) == 0
+	kinds := slices.DeleteFunc([]faultkind.ID{faultkind.Crash, faultkind.Kill, faultkind.Stop}, func(kind faultkind.ID) bool {
+		return !d.allowed.permits(kind) || kind == faultkind.Stop && d.shape.versions(node) == 0
 	})
 	if len(kinds) == 0 {
 		return nil
@@ -74,8 +76,8 @@ func (d *draw) afterAnswer() Fault {
 	// The server is mostly down so briefly that the rest of the burst meets its start.
 	down := time.Millisecond << min(d.N(9), d.N(9))
 	return Place{
-		Node: node, Operation: "answer", After: true, Times: int(1 + d.N(burstOfAnswers)),
-		Then: kinds[d.N(uint64(len(kinds)))], Lasts: Duration(down),
+		Node: node, Operation: string(opkind.Answer), After: true, Times: int(1 + d.N(burstOfAnswers)),
+		Then: string(kinds[d.N(uint64(len(kinds)))]), Lasts: Duration(down),
 	}
 }
 
@@ -88,7 +90,7 @@ const restartsOneIn = 8
 // picksRestarts draws whether a run of the mix has the profile "restart". That is for services, whose clients wait for
 // acknowledgements.
 func picksRestarts(source choice.Source, a *Allowance) bool {
-	service := a.shape.SystemCalls && (hasVersions(a.shape) || a.requests("place"))
+	service := a.shape.SystemCalls && (hasVersions(a.shape) || a.requests(faultkind.Place))
 	if !service || !restartGenerators[0].fits(a) {
 		return false
 	}

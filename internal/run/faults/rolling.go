@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -11,9 +12,12 @@ import (
 // rollingGenerators are those of the profile "rolling". A generator with a weight makes the fault for one
 // node's turn.
 var rollingGenerators = []generator{
-	{kind: "partition", weight: 4, make: cutOff(func(few, rest []sim.NodeID) Fault { return Partition{Groups: [][]sim.NodeID{few, rest}} })},
-	{kind: "oneway", weight: 1, make: cutOff(func(few, rest []sim.NodeID) Fault { return OneWay{From: few, To: rest} })},
-	{kind: "loss", each: wholeCluster, make: func(d *draw) Fault {
+	{kind: faultkind.Partition, weight: 4, make: cutOff(func(few,
+		rest []sim.NodeID) Fault {
+		return Partition{Groups: [][]sim.NodeID{few, rest}}
+	})},
+	{kind: faultkind.OneWay, weight: 1, make: cutOff(func(few, rest []sim.NodeID) Fault { return OneWay{From: few, To: rest} })},
+	{kind: faultkind.Loss, each: wholeCluster, make: func(d *draw) Fault {
 		if len(d.shape.Kinds) == 0 {
 			return nil
 		}
@@ -21,10 +25,10 @@ var rollingGenerators = []generator{
 	}},
 	crashInTurn,
 	powerLoss,
-	{kind: "pause", weight: 3, make: func(d *draw) Fault { return Pause{d.self()} }},
+	{kind: faultkind.Pause, weight: 3, make: func(d *draw) Fault { return Pause{d.self()} }},
 }
 
-var crashInTurn = generator{kind: "crash", weight: 1, make: func(d *draw) Fault {
+var crashInTurn = generator{kind: faultkind.Crash, weight: 1, make: func(d *draw) Fault {
 	return Crash{[]sim.NodeID{d.self()}}
 }}
 

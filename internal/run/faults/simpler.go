@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -158,7 +159,7 @@ func copyOf(list reflect.Value) reflect.Value {
 // in another entry, probably during the pause: they crash at the point instead. Otherwise it returns nil.
 func WithCrashAtPoint(p Plan, i int) Plan {
 	point, ok := p[i].Fault.(Point)
-	if !ok || point.Then != "pause" {
+	if !ok || point.then() != faultkind.Pause {
 		return nil
 	}
 	other := slices.IndexFunc(p, func(e Entry) bool {
@@ -169,7 +170,7 @@ func WithCrashAtPoint(p Plan, i int) Plan {
 		return nil
 	}
 	merged := slices.Clone(p)
-	point.Then = "crash"
+	point.Then = string(faultkind.Crash)
 	merged[i].Fault = point
 	return slices.Delete(merged, other, other+1)
 }

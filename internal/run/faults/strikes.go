@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -37,7 +38,7 @@ func (in *Injector) PlainPlan() Plan {
 	if in.reactor == nil {
 		return in.given
 	}
-	plain := slices.DeleteFunc(slices.Clone(in.given), func(e Entry) bool { return KindOf(e.Fault) == "react" })
+	plain := slices.DeleteFunc(slices.Clone(in.given), func(e Entry) bool { return KindOf(e.Fault) == faultkind.React })
 	for i := range in.reactor.strikes {
 		e := in.reactor.strikes[i].entry()
 		e.At -= in.origin
@@ -78,8 +79,9 @@ func (r *rule) strikeAt(e Entry) (end func()) {
 			return
 		}
 		kind := KindOf(e.Fault)
-		if kind == "clientpause" || kind == "clientcut" || kind == "clientcrash" { // few drawn plans have these, so they would seem untested
-			in.counts[kind]++
+		// Few drawn plans have these, so they would seem untested.
+		if kind == faultkind.ClientPause || kind == faultkind.ClientCut || kind == faultkind.ClientCrash {
+			in.count(kind)
 		}
 		in.current, in.ends = r.entry, e.At+e.For
 		in.effects[r.entry].begun = true
@@ -141,9 +143,9 @@ func (r *rule) strikeHere(f Place, p *engine.Operation) bool {
 }
 
 // strikeMessage gives the message that is being announced a fate.
-func (o *occasion) strikeMessage(kind string, by time.Duration, p *engine.Operation) {
+func (o *occasion) strikeMessage(kind faultkind.ID, by time.Duration, p *engine.Operation) {
 	f := o.source.Place
-	f.Then, f.By = kind, Duration(by)
+	f.Then, f.By = string(kind), Duration(by)
 	o.strikes = append(o.strikes, strike{Entry{At: o.began}, f})
 	f.setFate(o.in, o.entry, p)
 }

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -43,9 +45,9 @@ func (p Profile) Sweep(w *engine.World, shape Shape, base Plan, passes int) (pla
 		if p.Kind != "" {
 			in = p.Kind
 		}
-		place := Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: in}
+		place := Place{Node: sim.NodeID(p.Node), Operation: string(p.Op), In: in}
 		if counts[place]++; in != "" {
-			counts[Place{Node: place.Node, Operation: p.Op}]++ // a Place without In counts all
+			counts[Place{Node: place.Node, Operation: string(p.Op)}]++ // a Place without In counts all
 		}
 		s := known[key{place, exact}]
 		if s == nil {
@@ -73,8 +75,8 @@ type sweeper struct {
 	allowed  Allowance
 	base     Plan
 	sites    []*site
-	kinds    []string // that the profile may draw
-	outcomes int      // of crashes so far
+	kinds    []faultkind.ID // that the profile may draw
+	outcomes int            // of crashes so far
 }
 
 // plans returns those for a site. The passes are spread over the run: at the first one there is little data to lose,
@@ -83,11 +85,11 @@ func (s *sweeper) plans(site *site, passes int) (plans []Plan) {
 	for _, pass := range site.spread(passes) {
 		for _, a := range aims {
 			f := site.first
-			f.Times, f.Then, f.Lasts = pass.times, a.kind, Duration(a.lasts)
-			if slices.Contains(a.before, f.Operation) {
+			f.Times, f.Then, f.Lasts = pass.times, string(a.kind), Duration(a.lasts)
+			if slices.Contains(a.before, f.op()) {
 				plans = append(plans, s.variants(f, &a, pass.at)...)
 			}
-			if f.After = true; slices.Contains(a.after, f.Operation) {
+			if f.After = true; slices.Contains(a.after, f.op()) {
 				plans = append(plans, s.variants(f, &a, pass.at)...)
 			}
 		}
@@ -116,17 +118,19 @@ var powerLosses = slices.Repeat([]PowerLoss{
 
 // tries reports whether the sweep has a kind of fault.
 func (s *sweeper) tries(a *aim) bool {
-	if interrupts(a.kind) && s.allowed.Excludes("point") {
+	if interrupts(a.kind) && s.allowed.Excludes(faultkind.Point) {
 		return false
 	}
-	return slices.Contains(s.kinds, a.kind) && !s.allowed.Excludes("place")
+	return slices.Contains(s.kinds, a.kind) && !s.allowed.Excludes(faultkind.Place)
 }
 
 // add appends the plan with a fault at a place and some others, if the shape allows it.
 func (s *sweeper) add(plans []Plan, f Place, others ...Entry) []Plan {
 	plan := slices.Concat(s.base, others, Plan{{Fault: f}})
 	plan.Sort()
-	forbidden := func(e Entry) bool { return KindOf(e.Fault) != "place" && !slices.Contains(s.kinds, KindOf(e.Fault)) }
+	forbidden := func(e Entry) bool {
+		return KindOf(e.Fault) != faultkind.Place && !slices.Contains(s.kinds, KindOf(e.Fault))
+	}
 	if slices.ContainsFunc(others, forbidden) || plan.Check(s.shape) != nil {
 		return plans
 	}
@@ -139,7 +143,7 @@ func (s *sweeper) variants(f Place, a *aim, at time.Duration) (plans []Plan) {
 		return nil
 	}
 	plans = s.add(plans, f)
-	if a.kind == "crash" && slices.Contains(changes, f.Operation) && f.After != (f.Operation == "sync") {
+	if a.kind == faultkind.Crash && slices.Contains(changes, f.op()) && f.After != (f.op() == opkind.Sync) {
 		for _, loss := range powerLosses {
 			s.outcomes++
 			f.Outcome = s.outcomes

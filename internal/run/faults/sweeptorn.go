@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -21,7 +23,7 @@ const tornOutcomes = 2
 // before it is read.
 func (s *sweeper) tornWrites(here *site, passes int) (plans []Plan) {
 	crash := here.first
-	crash.Then = "crash"
+	crash.Then = string(faultkind.Crash)
 	if !s.tries(crash.aim()) {
 		return nil
 	}
@@ -57,7 +59,7 @@ func (s *sweeper) servers() []sim.NodeID { return (&draw{shape: s.shape}).others
 func (s *sweeper) crashAfter(here *site, p pass) Place {
 	s.outcomes++
 	f := here.first
-	f.Times, f.After, f.Then, f.Lasts, f.Outcome = p.times, true, "crash", Duration(time.Millisecond), s.outcomes
+	f.Times, f.After, f.Then, f.Lasts, f.Outcome = p.times, true, string(faultkind.Crash), Duration(time.Millisecond), s.outcomes
 	return f
 }
 
@@ -79,7 +81,7 @@ func (s *sweeper) crashesOfReplicas(here *site, p pass) (crashes []Entry) {
 func (s *sweeper) afterLaterWrites(node sim.NodeID, since time.Duration) (times []time.Duration) {
 	var writes []time.Duration
 	for _, other := range s.sites {
-		if other.first.Node != node || other.first.Operation != "write" {
+		if other.first.Node != node || other.first.op() != opkind.Write {
 			continue
 		}
 		for _, p := range other.passes {

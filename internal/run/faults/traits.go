@@ -3,6 +3,7 @@ package faults
 import (
 	"reflect"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -10,14 +11,14 @@ import (
 // these.
 type traits struct {
 	// effects are the other kinds whose effect it has. Whoever excludes one of those can't be expected to survive this.
-	effects []string
+	effects []faultkind.ID
 
 	// relative, unless it is "", says that the kind asks more of a system than that one does. Unless it is requested,
 	// it is not drawn if its relative is excluded.
-	relative string
+	relative faultkind.ID
 
 	// part, unless it is "", is the kind of the single faults that it consists of. Shrinking may replace it by those.
-	part string
+	part faultkind.ID
 
 	onRequest bool // it is drawn only if it is requested
 	takesDown bool // its victims count for [Shape.MaxDown]
@@ -28,7 +29,7 @@ type traits struct {
 }
 
 func traitsOf(family string, sample Fault) traits {
-	t := traits{harms: family != "links", victims: -1}
+	t := traits{harms: family != Links, victims: -1}
 	// A Point has both fields, and its Node is only the trigger.
 	for _, name := range []string{"Node", "Nodes"} {
 		field, ok := reflect.TypeOf(sample).FieldByName(name)
@@ -39,17 +40,17 @@ func traitsOf(family string, sample Fault) traits {
 	return t
 }
 
-func (k Kind) causes(effects ...string) Kind {
+func (k Kind) causes(effects ...faultkind.ID) Kind {
 	k.traits.effects = effects
 	return k
 }
 
-func (k Kind) splitsInto(part string) Kind {
+func (k Kind) splitsInto(part faultkind.ID) Kind {
 	k.traits.part = part
 	return k
 }
 
-func (k Kind) beyond(relative string) Kind {
+func (k Kind) beyond(relative faultkind.ID) Kind {
 	k.traits.relative = relative
 	return k
 }
@@ -78,7 +79,7 @@ func (k Kind) harmless() Kind {
 var noTraits = traits{victims: -1}
 
 // traitsByID returns those of a kind. The caller must not change them.
-func traitsByID(id string) *traits {
+func traitsByID(id faultkind.ID) *traits {
 	i, ok := indexOfID[id]
 	if !ok {
 		return &noTraits

@@ -1,8 +1,9 @@
 package runner
 
 import (
-	"slices"
 	"time"
+
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A test asks that things outlast its span, and the settle period and the outages that it states. All further time is
@@ -35,7 +36,7 @@ func (e *expiry) ageAt(t time.Duration) age {
 	a := age{span: spanEnd - e.phases.origin, afterRest: e.rest.over && t > e.rest.began}
 
 	// An outage counts as a part of the rest, so the two don't add up.
-	if !e.choosesFaults() || slices.Contains(e.setup.With, "outage") {
+	if !e.choosesFaults() || e.setup.requests(faultkind.Outage) {
 		a.stated = e.phases.faultsEnd - spanEnd
 	}
 	if a.afterRest {

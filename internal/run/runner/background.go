@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
@@ -26,14 +27,14 @@ const (
 	leastBytes = 40
 )
 
-// commit is the point and the operation of a database at which a transaction that has written commits.
-const commit = ability.BeforeCommit
+// commit is the operation of a site at which a transaction that has written commits.
+const commit opkind.ID = ability.BeforeCommit
 
 // A site is a step of background work. Sends are told apart by their receivers. Their code locations are those of a
 // library, and most of the rare ones only connect again after a timeout.
 type site struct {
 	server    sim.NodeID
-	operation string
+	operation opkind.ID
 	location  string     // of an operation on the disk
 	receiver  sim.NodeID // of a send
 }
@@ -80,14 +81,14 @@ func (b *backgroundWatch) Observe(e engine.Event) {
 	if server.Client != 0 {
 		return
 	}
-	p := &observation{Operation: engine.Operation{Op: "point", Name: e.Name, Node: int(server.ID()), Now: server.LocalNow()}}
+	p := &observation{Operation: engine.Operation{Op: opkind.Point, Name: e.Name, Node: int(server.ID()), Now: server.LocalNow()}}
 	if e.Kind == engine.SystemCall {
 		p.Operation = *e.Operation
 	}
 	p.Uptime = p.Now - server.Booted
 
 	switch {
-	case p.Op == "request":
+	case p.Op == opkind.Request:
 		b.asked[p.OtherEnd] = p.Now
 	case p.Answers:
 		delete(b.asked, p.OtherEnd)
@@ -99,11 +100,11 @@ func (b *backgroundWatch) Observe(e engine.Event) {
 func (b *backgroundWatch) isWork(p *observation) bool {
 	server := sim.NodeID(p.Node)
 	switch p.Op {
-	case "point":
-		return p.Name == commit && slices.Contains(b.databases, server)
-	case "send":
+	case opkind.Point:
+		return p.Name == ability.BeforeCommit && slices.Contains(b.databases, server)
+	case opkind.Send:
 		return p.Bytes >= leastBytes && slices.Contains(b.servers, server)
-	case "create", "write", "truncate", "sync", "rename", "remove":
+	case opkind.Create, opkind.Write, opkind.Truncate, opkind.Sync, opkind.Rename, opkind.Remove:
 		return slices.Contains(b.servers, server)
 	}
 	return false
@@ -125,9 +126,9 @@ func (b *backgroundWatch) isInBackground(p *observation) bool {
 func siteOf(p *observation) site {
 	here := site{server: sim.NodeID(p.Node), operation: p.Op}
 	switch p.Op {
-	case "point":
+	case opkind.Point:
 		here.operation = commit
-	case "send":
+	case opkind.Send:
 		here.receiver = sim.NodeID(p.OtherEnd)
 	default:
 		here.location, _ = p.Where()

@@ -93,9 +93,9 @@ func (m *openMode) Choose(topic *choice.Topic, index, n uint64) uint64 {
 // defaultProfile returns the profile of a run for which nobody has named one.
 func (c *Config) defaultProfile() string {
 	if c.Mixed {
-		return "mix"
+		return string(faults.ProfileMix)
 	}
-	return "swarm"
+	return string(faults.ProfileSwarm)
 }
 
 // DelayAll is the fault with which probabilistic concurrency testing chooses the delay of each message.

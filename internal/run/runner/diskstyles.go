@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
@@ -15,7 +17,7 @@ const briefly = faults.Duration(time.Millisecond)
 // longValues returns the entry that pads what clients write, or none if the workload is the test's own.
 func (p *planner) longValues() faults.Plan {
 	store := p.setup.Workload.Store != nil && p.setup.Workload.Client == nil
-	if !store && !p.setup.readyMade() || p.allowed.Excludes("longvalues") {
+	if !store && !p.setup.readyMade() || p.allowed.Excludes(faultkind.LongValues) {
 		return nil
 	}
 	// Twenty of them fill a block. Each fits into a file name, with a suffix, and into a column of 255 characters.
@@ -26,10 +28,10 @@ func (p *planner) longValues() faults.Plan {
 // shortWrites lets a disk be full when a file needs its next block, and have room again for later writes.
 func (p *planner) shortWrites() faults.Plan {
 	plan, server := p.longValues(), p.serverWithDisk()
-	if plan == nil || server == 0 || !p.draws("diskfull") {
+	if plan == nil || server == 0 || !p.draws(faultkind.DiskFull) {
 		return nil
 	}
-	if p.N(3) == 0 || p.allowed.Excludes("place") {
+	if p.N(3) == 0 || p.allowed.Excludes(faultkind.Place) {
 		begin := p.during(0, 50)
 		length := max(p.during(70, 100)-begin, time.Millisecond)
 		plan = append(plan, faults.Entry{At: begin, For: length, Fault: faults.DiskFull{Node: server}})
@@ -38,7 +40,8 @@ func (p *planner) shortWrites() faults.Plan {
 		const writes = 32
 		begin := drawOne(p, 0, p.during(50, 75))
 		for times := 1 + int(p.N(2)); times <= writes; times += 2 {
-			full := faults.Place{Node: server, Operation: "write", Times: times, Then: "diskfull", Lasts: briefly}
+			full := faults.Place{Node: server, Operation: string(opkind.Write), Times: times, Then: string(faultkind.DiskFull),
+				Lasts: briefly}
 			plan = append(plan, faults.Entry{At: begin, Fault: full})
 		}
 	}
@@ -48,13 +51,14 @@ func (p *planner) shortWrites() faults.Plan {
 // tornWrites lets the power fail between a write and its sync, several times, so that later records follow a torn one.
 func (p *planner) tornWrites() faults.Plan {
 	plan, server := p.longValues(), p.serverWithDisk()
-	if plan == nil || server == 0 || p.allowed.Excludes("crash", "powerloss", "place", "point") {
+	if plan == nil || server == 0 || p.allowed.Excludes(faultkind.Crash, faultkind.PowerLoss, faultkind.Place, faultkind.Point) {
 		return nil
 	}
 	plan = append(plan, faults.Entry{Fault: faults.PowerLoss{Tear: choice.Always}})
 	for range 3 + p.N(4) {
 		crash := faults.Place{
-			Node: server, Operation: "write", After: true, Times: 1 + int(p.N(burstSize)), Then: "crash", Lasts: briefly,
+			Node: server, Operation: string(opkind.Write), After: true, Times: 1 + int(p.N(burstSize)),
+			Then: string(faultkind.Crash), Lasts: briefly,
 		}
 		plan = append(plan, faults.Entry{At: p.during(0, 80), Fault: crash})
 	}
@@ -75,14 +79,16 @@ func (p *planner) tornOwnFiles() faults.Plan {
 func (p *planner) interruptedSaves() faults.Plan {
 	server := p.serverWithDisk()
 	// A kill keeps the step that was made, where a crash mostly undoes it.
-	endings := slices.DeleteFunc([]string{"kill", "kill", "kill", "crash"}, func(kind string) bool { return !p.draws(kind) })
-	if !p.setup.readyMade() || server == 0 || len(endings) == 0 || p.allowed.Excludes("place", "point") {
+	endings := []faultkind.ID{faultkind.Kill, faultkind.Kill, faultkind.Kill, faultkind.Crash}
+	endings = slices.DeleteFunc(endings, func(kind faultkind.ID) bool { return !p.draws(kind) })
+	if !p.setup.readyMade() || server == 0 || len(endings) == 0 || p.allowed.Excludes(faultkind.Place, faultkind.Point) {
 		return nil
 	}
 	var plan faults.Plan
-	for _, operation := range []string{"create", "truncate", "remove", "rename", "sync"} {
+	for _, operation := range []opkind.ID{opkind.Create, opkind.Truncate, opkind.Remove, opkind.Rename, opkind.Sync} {
 		end := faults.Place{
-			Node: server, Operation: operation, After: true, Times: 1 + int(p.N(3)), Then: drawOne(p, endings...), Lasts: briefly,
+			Node: server, Operation: string(operation), After: true, Times: 1 + int(p.N(3)),
+			Then: string(drawOne(p, endings...)), Lasts: briefly,
 		}
 		plan = append(plan, faults.Entry{At: p.during(10, 60), Fault: end})
 	}
@@ -93,16 +99,17 @@ func (p *planner) interruptedSaves() faults.Plan {
 // no failing reads. The data is unharmed, so a program that exits on the error finds all of it at its next start.
 func (p *planner) failingReads() faults.Plan {
 	// A ready workload excludes unreadable sectors because they lose data, which says nothing about errors that pass.
-	wanted := !p.allowed.Excludes("unreadable") || p.setup.readyMade() || slices.Contains(p.setup.With, "readerror")
+	wanted := !p.allowed.Excludes(faultkind.Unreadable) || p.setup.readyMade() || p.setup.requests(faultkind.ReadError)
 	server := p.serverWithDisk()
-	if !p.shape.AllNeeded || !wanted || server == 0 || p.ending(server) == nil || p.allowed.Excludes("readerror", "place") {
+	if !p.shape.AllNeeded || !wanted || server == 0 || p.ending(server) == nil ||
+		p.allowed.Excludes(faultkind.ReadError, faultkind.Place) {
 		return nil
 	}
 	var plan faults.Plan
 	for range 1 + p.N(3) {
 		at := p.during(20, 90)
 		times := 1 + int(p.N(1<<p.N(6)))
-		failure := faults.Place{Node: server, Operation: "read", Times: times, Then: "readerror"}
+		failure := faults.Place{Node: server, Operation: string(opkind.Read), Times: times, Then: string(faultkind.ReadError)}
 		plan = append(plan, p.restart(server, at)...)
 		plan = append(plan, faults.Entry{At: at, Fault: failure})
 	}
@@ -112,17 +119,17 @@ func (p *planner) failingReads() faults.Plan {
 // withLongValues pads what clients write in the plans that cut the writes of nodes short, and in half of those that tear them.
 // Short records may never cross the end of a block or a sector.
 func (pl *planning) withLongValues(plan faults.Plan) faults.Plan {
-	has := func(reaction string) bool {
+	has := func(reaction faults.Reaction) bool {
 		return slices.ContainsFunc(plan, func(e faults.Entry) bool {
 			react, ok := e.Fault.(faults.React)
 			return ok && react.Then == reaction
 		})
 	}
-	if !has("tear") && !has("shortwrite") {
+	if !has(faults.ThenTear) && !has(faults.ThenShortWrite) {
 		return plan
 	}
 	p := planner{Stream: choice.NewStream(pl.source, "plan", "long values"), setup: &pl.setup, allowed: pl.allowance()}
-	if p.N(2) == 0 && !has("shortwrite") {
+	if p.N(2) == 0 && !has(faults.ThenShortWrite) {
 		return plan
 	}
 	return append(p.longValues(), plan...)

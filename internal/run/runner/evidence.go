@@ -10,6 +10,7 @@ import (
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
 	"seedbed.example/sim/history"
@@ -31,7 +32,7 @@ func (r *run) evidence() evidence.Evidence {
 	if !l.used() && l.Clients+l.Operations+l.Keys+len(l.Functions) > 0 {
 		all.Flaws = append(all.Flaws, "the Workload has neither Store nor Client, so it sent no operation: set one of them")
 	}
-	if len(r.servers) == 0 && r.wantsFaults && s.Faults != "calm" {
+	if len(r.servers) == 0 && r.wantsFaults && s.profile() != faults.ProfileCalm {
 		all.Flaws = append(all.Flaws,
 			`no fault was injected: the world has no server. Add one with AddNode or Serve, or set Faults: "calm"`)
 	}
@@ -55,7 +56,7 @@ func (r *run) evidence() evidence.Evidence {
 	r.countUses(&all)
 	if ability.Any(r.world, ability.CallSystem) {
 		for _, kind := range r.injector.Occurred() {
-			all.AddItem(evidence.Item{What: evidence.Faults(kind), Count: 1})
+			all.AddItem(evidence.Item{What: evidence.Faults(string(kind)), Count: 1})
 		}
 	}
 
@@ -115,7 +116,8 @@ func hasAnswersToJudge(h *history.History) bool {
 // to notice.
 func (r *run) shortSpan() evidence.ShortSpan {
 	const fewestTimeouts, wantedTimeouts = 6, 16
-	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.Faults == "calm" || ability.Any(r.world, ability.RunThreads) {
+	if !r.drawsPlan || r.setup.ownPlan != nil || r.setup.profile() == faults.ProfileCalm ||
+		ability.Any(r.world, ability.RunThreads) {
 		return evidence.ShortSpan{}
 	}
 	span := r.phases.faultsEnd - r.phases.origin

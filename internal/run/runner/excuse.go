@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/run/faults"
@@ -162,7 +163,7 @@ func (s *series) controlOf(r *Result, length time.Duration) attempt {
 	case excused.afterRest:
 		control.mustRest, control.restLimit = true, length
 	default: // the control has the time of an outage, and does not inject it
-		control.config.Plan = faults.Plan{{For: excused.span + length, Fault: faults.Outage{Node: 1, Then: "isolate"}}}
+		control.config.Plan = faults.Plan{{For: excused.span + length, Fault: faults.Outage{Node: 1, Then: faultkind.Isolate}}}
 	}
 	if excused.afterRest && r.run.planning.longestValue > 0 { // a cache evicts things by their size
 		control.config.Plan = faults.Plan{{Fault: faults.LongValues{Bytes: r.run.planning.longestValue}}}

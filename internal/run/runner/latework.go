@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/run/faults"
@@ -37,7 +39,7 @@ type lateFault struct {
 
 // watch lets one of four runs of the default search look for late work.
 func (l *lateWork) watch(plan faults.Plan) {
-	isSearch := l.drawsPlan && l.setup.ownPlan == nil && l.setup.Faults == "mix" && l.config.Source == nil
+	isSearch := l.drawsPlan && l.setup.ownPlan == nil && l.setup.profile() == faults.ProfileMix && l.config.Source == nil
 	isOrdinary := l.lateFault == nil && l.around.Sabotage == "" && l.around.Script == nil && l.config.Sweep == 0
 	// It may show only in the run that clients of the test's own send requests.
 	mayBeService := l.cluster.isService() || ability.Any(l.world, ability.Connect) && l.setup.Workload.Store == nil
@@ -63,7 +65,7 @@ func outlastsItsEntry(e faults.Entry) bool {
 func (l *lateWork) newPlanner() *planner {
 	shape := l.planning.shape()
 	shape.Span -= l.phases.origin
-	profile, _ := faults.FindProfile(l.setup.Faults)
+	profile, _ := faults.FindProfile(l.setup.profile())
 	return l.planning.newPlanner(choice.NewStream(l.source, "plan", "late fault"), profile, shape)
 }
 
@@ -123,38 +125,39 @@ func (l *lateWork) missedWork(s *siteVisits) evidence.LateWork {
 
 // faultsAt returns the faults that the test allows at a numbered visit of a site.
 func (p *planner) faultsAt(s site, times int, waits faults.Duration) (all []faults.Fault) {
-	if slices.Contains(p.shape.APIs, s.receiver) && p.draws("api") {
+	if slices.Contains(p.shape.APIs, s.receiver) && p.draws(faultkind.API) {
 		all = append(all,
 			faults.API{Node: s.receiver, Then: "503", Times: times, Waits: waits},
 			faults.API{Node: s.receiver, Then: "unanswered", Times: times, Waits: waits})
 	}
-	if s.operation == commit && p.draws("dbcommit") {
+	if s.operation == commit && p.draws(faultkind.DBCommit) {
 		all = append(all,
 			faults.DBCommit{Node: s.server, When: "before", Times: times, Waits: waits},
 			faults.DBCommit{Node: s.server, When: "after", Times: times, Waits: waits})
 	}
-	if s.operation == commit || p.allowed.Excludes("place") {
+	if s.operation == commit || p.allowed.Excludes(faultkind.Place) {
 		return all
 	}
 
-	place := faults.Place{Node: s.server, Operation: s.operation, In: s.location, To: s.receiver, Times: times, Waits: waits}
-	add := func(kind string, after bool, lasts faults.Duration) {
+	place := faults.Place{Node: s.server, Operation: string(s.operation), In: s.location, To: s.receiver, Times: times,
+		Waits: waits}
+	add := func(kind faultkind.ID, after bool, lasts faults.Duration) {
 		if p.draws(kind) {
-			place.Then, place.After, place.Lasts = kind, after, lasts
+			place.Then, place.After, place.Lasts = string(kind), after, lasts
 			all = append(all, place)
 		}
 	}
-	if !p.allowed.Excludes("point") {
-		for _, kind := range []string{"kill", "crash"} {
+	if !p.allowed.Excludes(faultkind.Point) {
+		for _, kind := range []faultkind.ID{faultkind.Kill, faultkind.Crash} {
 			add(kind, false, briefly)
 			add(kind, true, briefly)
 		}
 	}
 	switch s.operation {
-	case "send":
-		add("reset", false, 0)
-	case "create", "write":
-		add("diskfull", false, briefly)
+	case opkind.Send:
+		add(faultkind.Reset, false, 0)
+	case opkind.Create, opkind.Write:
+		add(faultkind.DiskFull, false, briefly)
 	}
 	return all
 }

@@ -36,7 +36,7 @@ func (pl *planning) drawOffers() faults.Plan {
 	}
 	// One fault may hide another, so some runs have only half of them. A call may be made once in a run or a thousand times.
 	entry := faults.React{
-		Then: "buggify", On: "all", Nodes: pl.servers, Pick: 1 + int(draw.N(1_000_000)),
+		Then: faults.ThenBuggify, On: faults.OnAll, Nodes: pl.servers, Pick: 1 + int(draw.N(1_000_000)),
 		Share: choice.Always >> draw.N(2), Rate: 50 * choice.Percent >> draw.N(4),
 		Lately: faults.Duration(time.Second), Lasts: faults.Duration(time.Second), // which it does not use
 	}

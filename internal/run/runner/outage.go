@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -29,24 +30,24 @@ func (p *planner) outage() faults.Plan {
 
 // allowsOvertime reports whether the test leaves it to the search to make the fault phase longer.
 func (p *planner) allowsOvertime() bool {
-	return !p.setup.spanIsSet && p.setup.Bound >= defaultBound && !p.allowed.Excludes("outage")
+	return !p.setup.spanIsSet && p.setup.Bound >= defaultBound && !p.allowed.Excludes(faultkind.Outage)
 }
 
 // outageKinds returns the ways in which a server may be unavailable.
-func (p *planner) outageKinds(server sim.NodeID) []string {
-	var kinds []string
+func (p *planner) outageKinds(server sim.NodeID) []faultkind.ID {
+	var kinds []faultkind.ID
 	if p.shape.MaxDelay == 0 { // TCP delivers what was sent during a partition, minutes later
-		kinds = append(kinds, "isolate")
+		kinds = append(kinds, faultkind.Isolate)
 	}
 	ending := p.ending(server)
 	if ending != nil {
 		kinds = append(kinds, faults.KindOf(ending))
 	}
 	if slices.Contains(p.shape.Databases, server) {
-		kinds = append(kinds, "dbrestart")
+		kinds = append(kinds, faultkind.DBRestart)
 	}
 	if slices.Contains(p.shape.APIs, server) {
-		kinds = append(kinds, "api")
+		kinds = append(kinds, faultkind.API)
 	}
-	return slices.DeleteFunc(kinds, func(kind string) bool { return !p.draws(kind) })
+	return slices.DeleteFunc(kinds, func(kind faultkind.ID) bool { return !p.draws(kind) })
 }

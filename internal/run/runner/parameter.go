@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"seedbed.example/internal/run/faults"
 )
 
 // A Parameter is a setting of a scenario.
@@ -126,7 +128,7 @@ func Nodes(value, min, max int) Parameter {
 // Faults returns the parameter for the profile that draws the faults.
 func Faults(value string) Parameter {
 	summary := "profile that draws the faults"
-	if value == "swarm" {
+	if value == string(faults.ProfileSwarm) {
 		summary += "; unless it is set, the default search uses mix"
 	}
 	return Parameter{ID: "faults", Summary: summary, Default: value, OneOf: profileIDs()}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch"
@@ -18,9 +19,9 @@ type planning struct {
 	phases  *phases
 	cluster *cluster
 
-	open          *openMode // the part of the source that the profile may turn into a PCT; nil if there is none
-	mortalClients []string  // the names of the clients that may crash
-	allowedKinds  []string  // that the test lets some server have; nil until mayHave is called
+	open          *openMode      // the part of the source that the profile may turn into a PCT; nil if there is none
+	mortalClients []string       // the names of the clients that may crash
+	allowedKinds  []faultkind.ID // that the test lets some server have; nil until mayHave is called
 
 	// These are set with the plan.
 	possibleKinds []string               // that the profile might have drawn
@@ -51,18 +52,18 @@ func (pl *planning) shape() faults.Shape {
 
 // allowance says which faults the world that was built allows. An unknown profile draws none.
 func (pl *planning) allowance() faults.Allowance {
-	profile, _ := faults.FindProfile(pl.setup.Faults)
+	profile, _ := faults.FindProfile(pl.setup.profile())
 	return profile.Allowance(pl.shape())
 }
 
 // mayHave reports whether the test lets a server have faults of a kind. The liveness of the cluster does not matter here, so
 // a server that it can't spare may have a damaged disk too.
-func (pl *planning) mayHave(kind string, server sim.NodeID) bool {
+func (pl *planning) mayHave(kind faultkind.ID, server sim.NodeID) bool {
 	if pl.allowedKinds == nil {
 		shape := pl.shape()
 		shape.AllNeeded, shape.Groups = false, nil
-		profile, _ := faults.FindProfile(pl.setup.Faults)
-		pl.allowedKinds = append([]string{}, profile.Kinds(shape)...)
+		profile, _ := faults.FindProfile(pl.setup.profile())
+		pl.allowedKinds = append([]faultkind.ID{}, profile.Kinds(shape)...)
 	}
 	return slices.Contains(pl.allowedKinds, kind) && slices.Contains(pl.servers, server) && !slices.Contains(pl.setup.Reliable, server)
 }
@@ -73,7 +74,7 @@ func (pl *planning) sweep(plan faults.Plan, config *Config) error {
 	if config.Sweep <= 0 || len(pl.servers) == 0 {
 		return nil
 	}
-	profile, ok := faults.FindProfile(pl.setup.Faults)
+	profile, ok := faults.FindProfile(pl.setup.profile())
 	if !ok {
 		return &UnknownError{What: "profile", Name: pl.setup.Faults, Known: profileIDs()}
 	}
@@ -95,7 +96,7 @@ func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err 
 		}
 		return faults.WithAllNodes(plan, shape.Nodes), nil, plan.Check(shape)
 	}
-	profile, ok := faults.FindProfile(pl.setup.Faults)
+	profile, ok := faults.FindProfile(pl.setup.profile())
 	switch {
 	case pl.setup.ownPlan != nil:
 		return pl.setup.ownPlan, nil, nil
@@ -103,17 +104,17 @@ func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err 
 		return nil, nil, &UnknownError{What: "profile", Name: pl.setup.Faults, Known: profileIDs()}
 	case len(pl.servers) == 0:
 		return nil, nil, nil
-	case profile.ID == "deploy" && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
-		profile, _ = faults.FindProfile("crash") // only a crash stops other servers, and each profile fits each world
-	case profile.ID == "restart" && !shape.SystemCalls, profile.ID == "cloud" && !shape.Connections:
-		profile, _ = faults.FindProfile("crash")
-	case profile.ID == "database" && len(shape.Databases) == 0:
-		profile, _ = faults.FindProfile("connection")
-	case profile.ID == "deploy" && len(profile.Kinds(shape)) == 0:
+	case profile.ID == faults.ProfileDeploy && !slices.ContainsFunc(shape.Versions, func(n int) bool { return n > 0 }):
+		profile, _ = faults.FindProfile(faults.ProfileCrash) // only a crash stops other servers, and each profile fits each world
+	case profile.ID == faults.ProfileRestart && !shape.SystemCalls, profile.ID == faults.ProfileCloud && !shape.Connections:
+		profile, _ = faults.FindProfile(faults.ProfileCrash)
+	case profile.ID == faults.ProfileDatabase && len(shape.Databases) == 0:
+		profile, _ = faults.FindProfile(faults.ProfileConnection)
+	case profile.ID == faults.ProfileDeploy && len(profile.Kinds(shape)) == 0:
 		return nil, nil, errors.New(`the profile "deploy" has no fault for this world: Setup.Without has all its kinds`)
 	}
 	if pl.cluster.onlyStock() {
-		shape.Without = append(slices.Clip(shape.Without), "react")
+		shape.Without = append(slices.Clip(shape.Without), string(faultkind.React))
 	}
 	plan = pl.drawSetupStyle(config, profile, shape)
 	if plan != nil {
@@ -127,10 +128,10 @@ func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err 
 	plan = pl.sparingStock(profile.Draw(pl.source, shape))
 	plan = pl.withLongValues(plan)
 	plan = pl.allowance().Complete(plan, pl.source)
-	if config.Choices.IsPCT() && !pl.allowance().Excludes("delay") {
+	if config.Choices.IsPCT() && !pl.allowance().Excludes(faultkind.Delay) {
 		plan = slices.Insert(plan, 0, DelayAll)
 	}
-	kinds = profile.Kinds(shape)
+	kinds = faultkind.Names(profile.Kinds(shape)...)
 	if config.Parameters["faults"] == "" { // so that a request that the setup's own profile can't meet is reported
 		kinds = append(kinds, pl.setup.With...)
 	}
@@ -138,7 +139,7 @@ func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err 
 }
 
 func profileIDs() []string {
-	return ids(faults.Profiles(), func(p faults.Profile) string { return p.ID })
+	return ids(faults.Profiles(), func(p faults.Profile) string { return string(p.ID) })
 }
 
 // sparingStock keeps a drawn plan from reacting to the system calls of stock servers. That would find their weaknesses,

@@ -94,7 +94,7 @@ func effectOf(e faults.Entry) string {
 	if place, ok := e.Fault.(faults.Place); ok {
 		return place.Then
 	}
-	return faults.KindOf(e.Fault)
+	return string(faults.KindOf(e.Fault))
 }
 
 // exceededLimit looks at what has really happened, and not at the plan.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
@@ -62,9 +63,9 @@ func (c *Client) Unreliable() []sim.NodeID { return c.workload.run.cluster.crash
 
 // MayDraw reports whether the profile and the limits of the run allow a kind of fault that ends servers, even if none of
 // them is fit for it.
-func (c *Client) MayDraw(kind string) bool {
+func (c *Client) MayDraw(kind faultkind.ID) bool {
 	r := c.workload.run
-	profile, ok := faults.FindProfile(r.setup.Faults)
+	profile, ok := faults.FindProfile(r.setup.profile())
 	if !ok || !r.drawsPlan || len(r.cluster.crashable()) == 0 {
 		return false
 	}
@@ -76,12 +77,12 @@ func (c *Client) MayDraw(kind string) bool {
 }
 
 // HasInjected implements [surroundings.Driver].
-func (c *checkResults) HasInjected(...string) bool { return false }
+func (c *checkResults) HasInjected(...faultkind.ID) bool { return false }
 
 // HasInjected implements [surroundings.Driver].
-func (r *run) HasInjected(kinds ...string) bool {
+func (r *run) HasInjected(kinds ...faultkind.ID) bool {
 	injected := r.injector.Injected()
-	return slices.ContainsFunc(kinds, func(kind string) bool { return injected[kind] > 0 })
+	return slices.ContainsFunc(kinds, func(kind faultkind.ID) bool { return injected[string(kind)] > 0 })
 }
 
 // ReadyMade says that the setup of a world is that of a ready workload, which attaches it to the world. Its clients pad
@@ -92,7 +93,7 @@ type ReadyMade struct {
 	Clients, Operations int
 
 	// Allowed has kinds of fault that profiles may draw as if [Setup.With] had them, but a test need not have them all.
-	Allowed []string
+	Allowed []faultkind.ID
 }
 
 func (s *Setup) readyMade() bool { return s.ready.Span != 0 }

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/guests"
@@ -180,7 +181,7 @@ func (r *run) startClients() {
 
 // clientsToCrash returns the names of the clients of the workload, or without one the names of those that Build has added.
 func (r *run) clientsToCrash() (names []string) {
-	if !slices.Contains(r.setup.With, "clientcrash") {
+	if !r.setup.requests(faultkind.ClientCrash) {
 		return nil
 	}
 	clients := r.world.Clients()

@@ -129,7 +129,7 @@ func (s *Scenario) values(config Config) (Values, error) {
 	values := make(Values)
 	for _, p := range s.Parameters {
 		values[p.ID] = p.Default
-		if p.ID == "faults" && p.Default == "swarm" && slices.Contains(p.OneOf, "mix") {
+		if p.ID == "faults" && p.Default == string(faults.ProfileSwarm) && slices.Contains(p.OneOf, string(faults.ProfileMix)) {
 			values[p.ID] = config.defaultProfile()
 		}
 	}

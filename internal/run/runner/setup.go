@@ -230,22 +230,23 @@ func (s *Setup) check(servers []sim.NodeID) error {
 	}
 	excluded := faultkind.Expand(s.Without)
 	for _, kind := range excluded {
-		if _, ok := faults.FindKind(string(kind)); !ok {
+		if _, ok := faults.FindKind(kind); !ok {
 			return fmt.Errorf("scenarios.Setup.Without has %q: want kinds of fault, such as %q", kind, "syncfailure")
 		}
 	}
-	for _, kind := range s.With {
+	for _, name := range s.With {
+		kind := faultkind.ID(name)
 		if _, ok := faults.FindKind(kind); !ok {
 			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault, such as %q", kind, "kill")
 		}
-		if slices.Contains(s.Without, kind) {
+		if slices.Contains(s.Without, name) {
 			return fmt.Errorf("scenarios.Setup.With has %q: want kinds of fault that are not in Without", kind)
 		}
-		if slices.Contains(excluded, faultkind.ID(kind)) {
+		if slices.Contains(excluded, kind) {
 			return fmt.Errorf("scenarios.Setup.With has %q, which %q in Without excludes: want the other kinds of %[2]q in its place",
 				kind, faultkind.BadDisk)
 		}
-		if kind == "clientcrash" && s.readyMade() { // its clients would blame the service for what they have forgotten
+		if kind == faultkind.ClientCrash && s.readyMade() { // its clients would blame the service for what they have forgotten
 			return fmt.Errorf("scenarios.Setup.With has %q, but the clients of web.Service can't crash: want a workload of your own", kind)
 		}
 	}
@@ -256,6 +257,12 @@ func (s *Setup) check(servers []sim.NodeID) error {
 	}
 	return nil
 }
+
+// profile returns the name of the profile. [Setup.Faults] is a string because users set it.
+func (s *Setup) profile() faults.ProfileID { return faults.ProfileID(s.Faults) }
+
+// requests reports whether [Setup.With] has a kind of fault.
+func (s *Setup) requests(kind faultkind.ID) bool { return slices.Contains(s.With, string(kind)) }
 
 // core returns how many of n servers are healed at least.
 func (s *Setup) core(n int) int {
@@ -269,7 +276,7 @@ func (s *Setup) core(n int) int {
 func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
-		With: slices.Concat(s.With, s.ready.Allowed), Reliable: s.Reliable, Actions: s.actionNames(),
+		With: slices.Concat(s.With, faultkind.Names(s.ready.Allowed...)), Reliable: s.Reliable, Actions: s.actionNames(),
 		AllNeeded: s.core(servers) == servers, Core: s.Core,
 		MaxDown: s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 		MaxDelay: s.MaxDelay,

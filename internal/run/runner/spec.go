@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
 )
@@ -36,12 +37,12 @@ func (r *run) resolve(values Values) error {
 	}
 	isSteered := config.Steps != nil || r.around.Script != nil
 	r.spec = spec{
-		stated:      statedProfile{id: s.Faults, replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
+		stated:      statedProfile{id: s.profile(), replaced: config.Parameters["faults"] != "", swept: config.Sweep > 0},
 		ownBound:    s.Bound,
 		ownClients:  s.Workload.Clients,
 		ownSpan:     min(cmp.Or(s.Span, defaultSpan), sim.MaxTime),
 		drawsPlan:   config.Plan == nil,
-		wantsFaults: s.Faults != "calm",
+		wantsFaults: s.profile() != faults.ProfileCalm,
 		stopsEarly:  config.Plan == nil && config.EventLimit == 0,
 		mayRest:     r.around.Purpose.Rests() && (!isSteered || r.mustRest),
 		maySkip:     r.around.Purpose != surroundings.Diagnosis,
@@ -63,7 +64,7 @@ func (r *Result) OwnValues() Values {
 	if !ok {
 		return nil
 	}
-	stated := Values{"faults": run.stated.id}
+	stated := Values{"faults": string(run.stated.id)}
 	if run.ownBound != 0 {
 		stated["bound"] = run.ownBound.String()
 	}

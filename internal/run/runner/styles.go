@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
@@ -21,7 +22,7 @@ type planner struct {
 	setup   *Setup
 	shape   faults.Shape
 	allowed faults.Allowance
-	kinds   []string // that the mix may draw for the shape
+	kinds   []faultkind.ID // that the mix may draw for the shape
 }
 
 // setupStyles has the style for each answer to its choice. Most are nil, which leaves the run to the profile. A style
@@ -46,7 +47,7 @@ var serviceStyles = [len(setupStyles)]func(*planner) faults.Plan{
 
 // drawSetupStyle returns the plan of the run, or nil if the profile is to draw it.
 func (pl *planning) drawSetupStyle(config *Config, profile faults.Profile, shape faults.Shape) faults.Plan {
-	if profile.ID != "mix" || !shape.SystemCalls || config.Choices.IsPCT() {
+	if profile.ID != faults.ProfileMix || !shape.SystemCalls || config.Choices.IsPCT() {
 		return nil
 	}
 	draw := choice.NewStream(pl.source, "plan", "setup style")
@@ -69,7 +70,7 @@ func (pl *planning) newPlanner(draw *choice.Stream, profile faults.Profile, shap
 	return &planner{Stream: draw, world: pl.world, setup: &pl.setup, shape: shape, allowed: allowed, kinds: allowed.Kinds()}
 }
 
-func (p *planner) draws(kind string) bool { return slices.Contains(p.kinds, kind) }
+func (p *planner) draws(kind faultkind.ID) bool { return slices.Contains(p.kinds, kind) }
 
 // during draws a time between two percentages of the span.
 func (p *planner) during(from, to time.Duration) time.Duration {
@@ -81,7 +82,8 @@ func (p *planner) during(from, to time.Duration) time.Duration {
 // notice that, and only the default bound grows by those: see [patience.detection].
 func mayLoseConnections(setup *Setup, shape faults.Shape, allowed faults.Allowance) bool {
 	hasConnections := shape.Connections && shape.Nodes > 1
-	return hasConnections && setup.Faults == "mix" && setup.Bound == defaultBound && !allowed.Excludes("blackhole")
+	return hasConnections && setup.profile() == faults.ProfileMix && setup.Bound == defaultBound &&
+		!allowed.Excludes(faultkind.Blackhole)
 }
 
 // deadConnections lets a few connections die for good. There is no other fault, since a restart would cure a server that
@@ -123,11 +125,11 @@ func (p *planner) ending(server sim.NodeID) faults.Fault {
 	switch {
 	case slices.Contains(p.shape.Reliable, server):
 		return nil
-	case p.draws("crash"):
+	case p.draws(faultkind.Crash):
 		return faults.Crash{Nodes: []sim.NodeID{server}}
-	case p.draws("kill"):
+	case p.draws(faultkind.Kill):
 		return faults.Kill{Nodes: []sim.NodeID{server}}
-	case p.draws("stop") && p.shape.Versions[server-1] > 0:
+	case p.draws(faultkind.Stop) && p.shape.Versions[server-1] > 0:
 		return faults.Stop{Node: server, Grace: faults.Duration(30 * time.Second)}
 	}
 	return nil

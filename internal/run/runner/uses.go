@@ -3,6 +3,7 @@ package runner
 import (
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -106,16 +107,16 @@ func (r *run) countUses(all *evidence.Evidence) {
 
 // A statedProfile is the [Setup.Faults] that the test has written, before a parameter or a default has replaced it.
 type statedProfile struct {
-	id       string
+	id       faults.ProfileID
 	replaced bool // by a parameter, which a strategy may have set
 	swept    bool // the run looks for the places at which the faults of its profile apply
 }
 
 func hadStatedProfile(r *run, _ string) bool {
 	switch {
-	case r.stated.replaced || r.setup.Faults != r.stated.id:
+	case r.stated.replaced || r.setup.profile() != r.stated.id:
 		return false
-	case r.stated.id == "calm":
+	case r.stated.id == faults.ProfileCalm:
 		return r.drawsPlan || len(r.injector.Injected()) == 0
 	default:
 		return r.drawsPlan || r.stated.swept
@@ -124,7 +125,7 @@ func hadStatedProfile(r *run, _ string) bool {
 
 // hadFault also finds a fault that was aimed at a place, or that has reacted to the run.
 func hadFault(r *run, kind string) bool {
-	return r.injector.Injected()[kind] > 0 || slices.Contains(r.injector.Occurred(), kind)
+	return r.injector.Injected()[kind] > 0 || slices.Contains(r.injector.Occurred(), faultkind.ID(kind))
 }
 
 // tookOffer is for the code on machines. The world itself counts the alternatives of nodes, declared or not.
@@ -135,7 +136,7 @@ func tookOffer(r *run, name string) bool {
 // terms are what a strategy must know of a setup if it makes plans and answers by itself.
 type terms struct {
 	Shape   faults.Shape
-	Profile string
+	Profile faults.ProfileID
 
 	// Answers make a run use the requests that a single choice decides. They are for searches whose runs all have one seed.
 	Answers []choice.Override
@@ -147,7 +148,7 @@ func (r *Result) Terms() terms {
 	if !ok {
 		return terms{}
 	}
-	t := terms{Shape: run.planning.shape(), Profile: run.setup.Faults}
+	t := terms{Shape: run.planning.shape(), Profile: run.setup.profile()}
 	t.Shape.Span -= run.phases.origin // from which the times of a plan count
 	if run.rest.planned() > 0 {       // see rest.draw
 		t.Answers = append(t.Answers, choice.Override{Key: choice.Key{Domain: "rest", Subject: "after the clients"}, Value: 1})

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
@@ -14,7 +16,7 @@ import (
 // backlog lets an outside API fail, so that work piles up and waits for its retries, and then ends a server.
 func (p *planner) backlog() faults.Plan {
 	server := p.serverWithDisk()
-	if len(p.shape.APIs) == 0 || server == 0 || p.ending(server) == nil || !p.draws("api") {
+	if len(p.shape.APIs) == 0 || server == 0 || p.ending(server) == nil || !p.draws(faultkind.API) {
 		return nil
 	}
 	plan := faults.Plan{{At: p.during(10, 60), Fault: faults.API{Node: drawOne(p, p.shape.APIs...), Then: "503"}}}
@@ -27,8 +29,9 @@ func (p *planner) backlog() faults.Plan {
 // interruptedJobs strikes at sends or commits that are picked by their numbers. Most of those are steps of requests and
 // jobs, however little of the time these take.
 func (p *planner) interruptedJobs() faults.Plan {
-	kinds := slices.DeleteFunc([]string{"kill", "kill", "reset", "dbcommit"}, func(kind string) bool { return !p.draws(kind) })
-	if p.shape.Nodes == 1 || p.serverWithDisk() == 0 || len(kinds) == 0 || p.allowed.Excludes("place", "point") {
+	kinds := []faultkind.ID{faultkind.Kill, faultkind.Kill, faultkind.Reset, faultkind.DBCommit}
+	kinds = slices.DeleteFunc(kinds, func(kind faultkind.ID) bool { return !p.draws(kind) })
+	if p.shape.Nodes == 1 || p.serverWithDisk() == 0 || len(kinds) == 0 || p.allowed.Excludes(faultkind.Place, faultkind.Point) {
 		return nil
 	}
 	kind := drawOne(p, kinds...)
@@ -37,14 +40,19 @@ func (p *planner) interruptedJobs() faults.Plan {
 	var plan faults.Plan
 	for range 6 {
 		var fault faults.Fault
+		atSend := faults.Place{Operation: string(opkind.Send), Then: string(kind)}
 		switch kind {
-		case "dbcommit":
+		case faultkind.DBCommit:
 			fault = faults.DBCommit{Node: drawOne(p, p.shape.Databases...), When: "after", Times: 1 + int(p.N(2*operations))}
-		case "kill":
-			times := 1 + int(p.N(5*operations))
-			fault = faults.Place{Node: p.serverWithDisk(), Operation: "send", After: true, Times: times, Then: kind, Lasts: briefly}
+		case faultkind.Kill:
+			atSend.Times = 1 + int(p.N(5*operations))
+			atSend.Node = p.serverWithDisk()
+			atSend.After, atSend.Lasts = true, briefly
+			fault = atSend
 		default:
-			fault = faults.Place{Node: p.serverWithDisk(), Operation: "send", Times: 1 + int(p.N(5*operations)), Then: kind}
+			atSend.Node = p.serverWithDisk()
+			atSend.Times = 1 + int(p.N(5*operations))
+			fault = atSend
 		}
 		plan = append(plan, faults.Entry{Fault: fault})
 	}
@@ -53,7 +61,7 @@ func (p *planner) interruptedJobs() faults.Plan {
 
 // slowCommits lets transactions overlap and commit in another order than they have begun, while a worker keeps polling.
 func (p *planner) slowCommits() faults.Plan {
-	if !p.draws("dbslow") {
+	if !p.draws(faultkind.DBSlow) {
 		return nil
 	}
 	longest := faults.Duration(250 * time.Millisecond << p.N(3))

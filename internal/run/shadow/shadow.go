@@ -14,6 +14,7 @@ import (
 
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
@@ -31,7 +32,7 @@ type Nodes struct {
 	wanted  bool
 	twin    *engine.World // nil if there is none
 	lacking string        // why there is none
-	allows  func(kind string, server sim.NodeID) bool
+	allows  func(kind faultkind.ID, server sim.NodeID) bool
 
 	started      bool // one has been
 	sampleFailed bool // see [Nodes.NeedsThoroughRun]
@@ -74,7 +75,7 @@ func (w *Nodes) whyNoTwin() string {
 
 // SetTwin is called when the world has been built. Twin is nil if it needs none or can have none. Allows says which faults
 // the test allows.
-func (w *Nodes) SetTwin(twin *engine.World, allows func(kind string, server sim.NodeID) bool) {
+func (w *Nodes) SetTwin(twin *engine.World, allows func(kind faultkind.ID, server sim.NodeID) bool) {
 	w.twin, w.allows, w.lacking = twin, allows, w.whyNoTwin()
 	if twin != nil {
 		w.Observe(engine.Closing, engine.ObserverFunc(func(engine.Event) { twin.Close() }))
@@ -87,7 +88,7 @@ func (w *Nodes) WithoutSecondNode(server sim.NodeID) string {
 	switch {
 	case w.allows == nil:
 		return "they were not declared by the function that builds the world of simtest.Run or of a scenario"
-	case !w.allows("crash", server):
+	case !w.allows(faultkind.Crash, server):
 		return "the Setup rules out crashes, at least of some servers"
 	case w.lacking != "":
 		return w.lacking
@@ -101,7 +102,7 @@ func (w *Nodes) WithoutSecondNode(server sim.NodeID) string {
 
 // MayRot reports whether the test lets a bit flip on the disk of a server that can have a second node.
 func (w *Nodes) MayRot(server sim.NodeID) bool {
-	return w.allows("bitrot", server)
+	return w.allows(faultkind.BitRot, server)
 }
 
 // SecondNode starts a node of a server on a disk, apart from the run: what it sends, logs and asserts goes nowhere. It has the

@@ -8,6 +8,7 @@ import (
 
 	"seedbed.example/internal/base/console"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steer"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/remains"
@@ -139,7 +140,7 @@ type Driver interface {
 	LongestValue() int
 
 	// HasInjected reports whether a fault of one of these kinds has occurred so far.
-	HasInjected(kinds ...string) bool
+	HasInjected(kinds ...faultkind.ID) bool
 
 	// Undecided gives the reason for a check that is about to return the verdict unknown.
 	Undecided(why string)

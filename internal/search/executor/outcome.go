@@ -63,7 +63,7 @@ type Outcome struct {
 // Terms say which faults the Setup of a run allows, and what it requests.
 type Terms struct {
 	Shape   faults.Shape
-	Profile string
+	Profile faults.ProfileID
 
 	// Answers make a run use the requests that a single choice decides, such as the rest.
 	Answers []choice.Override

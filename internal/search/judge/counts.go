@@ -29,9 +29,9 @@ func (f *Facts) Counts() Counts {
 		return cmp.Or(cmp.Compare(a.Runs, b.Runs), cmp.Compare(a.Times, b.Times))
 	})
 	for _, fault := range evidence.RealFaults {
-		_, drawnByOtherRuns := f.Covered.Injected[fault.Kind]
-		if slices.Contains(examined.Undrawn, fault.Kind) && !drawnByOtherRuns {
-			c.NeverDrawn = append(c.NeverDrawn, fault.Kind)
+		_, drawnByOtherRuns := f.Covered.Injected[string(fault.Kind)]
+		if slices.Contains(examined.Undrawn, string(fault.Kind)) && !drawnByOtherRuns {
+			c.NeverDrawn = append(c.NeverDrawn, string(fault.Kind))
 		}
 	}
 	return c
@@ -44,8 +44,8 @@ func (c Counts) Lines() (lines []string) {
 	}
 	var never []string
 	for _, fault := range evidence.RealFaults {
-		if slices.Contains(c.NeverDrawn, fault.Kind) {
-			never = append(never, fmt.Sprintf("%s (%q)", fault.Words, fault.Kind))
+		if slices.Contains(c.NeverDrawn, string(fault.Kind)) {
+			never = append(never, fmt.Sprintf("%s (%q)", fault.Words, string(fault.Kind)))
 		}
 	}
 	if len(never) > 0 {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/runspec"
@@ -18,8 +19,8 @@ type name struct {
 }
 
 const (
-	ofMessage     = "message"
-	ofPoint       = "point"
+	ofMessage     = string(opkind.Message)
+	ofPoint       = string(opkind.Point)
 	ofAlternative = "alternative"
 	ofAction      = "action"
 	ofClient      = "client"
@@ -30,14 +31,14 @@ const (
 )
 
 // ofPlace returns what [faults.Place.In] is the name of.
-func ofPlace(operation string) string {
+func ofPlace(operation opkind.ID) string {
 	switch operation {
-	case "incoming":
+	case opkind.Incoming:
 		return ofMessage
-	case "answer":
-		return "send"
+	case opkind.Answer:
+		return string(opkind.Send)
 	}
-	return operation
+	return string(operation)
 }
 
 // A renaming has the replacements of some names.
@@ -82,7 +83,7 @@ func mapNames(c runner.Config, replace func(name) string) runner.Config {
 func mapNamesOfFault(fault faults.Fault, replace func(name) string) faults.Fault {
 	switch f := fault.(type) {
 	case faults.Place:
-		f.In = replace(name{ofPlace(f.Operation), f.In})
+		f.In = replace(name{ofPlace(opkind.ID(f.Operation)), f.In})
 		return f
 	case faults.Point:
 		f.Sends = replace(name{ofMessage, f.Sends})

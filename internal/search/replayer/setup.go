@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/store"
@@ -32,16 +33,16 @@ func (r savedRun) withinSetup(how Options, first *runner.Result) (fitted savedRu
 	allowance := world.Allowance()
 	refusal := func(e faults.Entry) error { return allowance.CheckEffects(faults.Plan{e}) }
 	if stated["faults"] != r.Stated["faults"] && how.Parameters["faults"] == "" {
-		id := cmp.Or(stated["faults"], "mix")
+		id := cmp.Or(faults.ProfileID(stated["faults"]), faults.ProfileMix)
 		profile, _ := faults.FindProfile(id)
 		allowance = profile.Allowance(world.Shape())
 		refusal = func(e faults.Entry) error {
-			if id != r.Parameters["faults"] && !mayDraw(allowance, e.Fault) {
+			if string(id) != r.Parameters["faults"] && !mayDraw(allowance, e.Fault) {
 				return fmt.Errorf("Setup.Faults is %q, which does not have the fault \"%v\"", id, e)
 			}
 			return allowance.CheckEffects(faults.Plan{e})
 		}
-		other.Parameters["faults"] = id
+		other.Parameters["faults"] = string(id)
 	}
 
 	allowed := func(plan faults.Plan) faults.Plan {
@@ -101,9 +102,9 @@ func mayDraw(allowance faults.Allowance, fault faults.Fault) bool {
 	effect := faults.KindOf(fault)
 	switch f := fault.(type) {
 	case faults.Place:
-		effect = f.Then
+		effect = faultkind.ID(f.Then)
 	case faults.Point:
-		effect = f.Then
+		effect = faultkind.ID(f.Then)
 	}
 	return allowance.Allows(fault) || slices.Contains(allowance.Kinds(), effect)
 }

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -24,11 +25,11 @@ type survey struct {
 
 	names    []name // in the order in which they were seen
 	seen     map[name]bool
-	injected map[string]bool // the kinds of fault that have had an effect
+	injected map[faultkind.ID]bool // the kinds of fault that have had an effect
 }
 
 func newSurvey(e executor.Executor, wanted []name) *survey {
-	s := &survey{executor: e, wanted: wanted, seen: make(map[name]bool), injected: make(map[string]bool)}
+	s := &survey{executor: e, wanted: wanted, seen: make(map[name]bool), injected: make(map[faultkind.ID]bool)}
 	s.executor.Scenario = afterBuild(e.Scenario, func(w *sim.World, _ *runner.Setup) {
 		watch.AtOperations((*engine.World)(w), s.notePass)
 	})

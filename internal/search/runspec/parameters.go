@@ -30,7 +30,7 @@ func ReadParameters(assignments []string) (config runner.Config, notes []string,
 			return config, nil, fmt.Errorf("parameter %s is set twice, to %s and %s: want one value", name, other, value)
 		}
 		given[name] = value
-		if _, profile := faults.FindProfile(value); name != "faults" || profile {
+		if _, profile := faults.FindProfile(faults.ProfileID(value)); name != "faults" || profile {
 			config.Parameters[name] = plainNumber(value)
 		} else if config.Plan, notes, err = openPlan(value); err != nil {
 			return config, nil, err
@@ -47,7 +47,7 @@ func openPlan(path string) (plan faults.Plan, notes []string, err error) {
 	case errors.Is(err, fs.ErrNotExist) && filepath.Ext(path) == "":
 		unknown := &runner.UnknownError{What: "profile", Name: path}
 		for _, p := range faults.Profiles() {
-			unknown.Known = append(unknown.Known, p.ID)
+			unknown.Known = append(unknown.Known, string(p.ID))
 		}
 		return nil, nil, unknown
 	case errors.Is(err, fs.ErrNotExist):

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -84,4 +85,4 @@ func mapNodes(v reflect.Value, to func(sim.NodeID) sim.NodeID) reflect.Value {
 }
 
 // IsReaction reports whether an entry is a fault that reacts.
-func IsReaction(e faults.Entry) bool { return faults.KindOf(e.Fault) == "react" }
+func IsReaction(e faults.Entry) bool { return faults.KindOf(e.Fault) == faultkind.React }

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -25,20 +26,21 @@ type cause struct {
 
 // fits reports whether two failures may have the same cause.
 func (c cause) fits(other cause) bool {
-	isCrash := func(a, b cause) bool { return a.lateStart && b.families == "machines" }
+	isCrash := func(a, b cause) bool { return a.lateStart && b.families == faults.Machines }
 	return c.families == other.families && c.timing == other.timing || isCrash(c, other) || isCrash(other, c)
 }
 
 // orderKinds are the kinds of fault that only decide the order of steps, besides most of those of links.
-var orderKinds = []string{"pause", "clientpause", "preempt", "slow", "diskslow"}
+var orderKinds = []faultkind.ID{faultkind.Pause, faultkind.ClientPause, faultkind.Preempt, faultkind.Slow, faultkind.DiskSlow}
 
 func onlyReorders(kind faults.Kind) bool {
-	return kind.Family == "links" && kind.ID != "corrupt" || slices.Contains(orderKinds, kind.ID)
+	id := faultkind.ID(kind.ID)
+	return kind.Family == faults.Links && id != faultkind.Corrupt || slices.Contains(orderKinds, id)
 }
 
 // putsOffStart reports whether an entry crashes nodes before they have started, so that they lose nothing.
 func putsOffStart(r *runner.Result, e faults.Entry) bool {
-	return faults.KindOf(e.Fault) == "crash" && r.Timed(e).At == 0
+	return faults.KindOf(e.Fault) == faultkind.Crash && r.Timed(e).At == 0
 }
 
 // causeOf returns the cause of a shrunk failure.
@@ -51,7 +53,7 @@ func (s Shrink) causeOf(ctx context.Context, shrunk *runner.Result) cause {
 	for _, e := range told.Plan {
 		kind := kindOf(e)
 		switch {
-		case kind.ID == "steady" || kind.ID == "cue": // these are no faults
+		case kind.ID == string(faultkind.Steady) || kind.ID == string(faultkind.Cue): // these are no faults
 		case list != nil && onlyReorders(kind):
 			timing = true
 		case list != nil && putsOffStart(told, e):

@@ -67,7 +67,7 @@ func TestShrinkEndsWithASingleEffectAndItsOperation(t *testing.T) {
 		"before its 1st sync":      faults.Place{Node: 1, Operation: "sync", Times: 21, Then: "crash", Lasts: every},
 		"node 1 sends its 1st int": faults.Point{Node: 1, Sends: "int", Times: 21, Then: "crash", Nodes: []sim.NodeID{1}, Lasts: 50 * every},
 	} {
-		t.Run(faults.KindOf(fault), func(t *testing.T) {
+		t.Run(string(faults.KindOf(fault)), func(t *testing.T) {
 			t.Parallel()
 			s := shrunk(t, shrinker.Shrink{Scenario: journal(), Workers: 1}, failingSeed(t, journal(), faults.Plan{{Fault: fault}}))
 			plan, operations := s.Result.Plan.String(), 1

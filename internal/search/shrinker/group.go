@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -205,7 +206,7 @@ func merge(earlier, later *Group) *Group {
 func kindOf(e faults.Entry) faults.Kind {
 	id := faults.KindOf(e.Fault)
 	if place, ok := e.Fault.(faults.Place); ok {
-		id = place.Then
+		id = faultkind.ID(place.Then)
 	}
 	kind, _ := faults.FindKind(id)
 	return kind

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/envelope"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -18,15 +19,15 @@ import (
 // A target says which operations of servers a fault with a rate can hit.
 type target struct {
 	rate       choice.Rate
-	domain     string     // of the choices that decide whether it does
-	operations []string   // as in [faults.Place]
+	domain     string // of the choices that decide whether it does
+	operations []opkind.ID
 	node       sim.NodeID // 0 for any
 	kinds      []string   // of messages; nil for any
 }
 
 // targetOf returns the target of a fault whose single effects a [faults.Place] can name. Segments of TCP have no places.
 func targetOf(fault faults.Fault) (_ target, ok bool) {
-	messages := []string{"message", "incoming"}
+	messages := []opkind.ID{opkind.Message, opkind.Incoming}
 	switch f := fault.(type) {
 	case faults.Loss:
 		return target{rate: f.Rate, domain: "network loss", operations: messages, kinds: f.Kinds}, true
@@ -35,11 +36,11 @@ func targetOf(fault faults.Fault) (_ target, ok bool) {
 	case faults.Delay: // even at a rate of 100%, a choice says by how much
 		return target{domain: delayDomain, operations: messages, kinds: f.Kinds}, true
 	case faults.SyncFailure:
-		return target{rate: f.Rate, domain: "disk sync failure", operations: []string{"sync"}, node: f.Node}, true
+		return target{rate: f.Rate, domain: "disk sync failure", operations: []opkind.ID{opkind.Sync}, node: f.Node}, true
 	case faults.WriteError:
-		return target{rate: f.Rate, domain: "disk write failure", operations: []string{"write"}, node: f.Node}, true
+		return target{rate: f.Rate, domain: "disk write failure", operations: []opkind.ID{opkind.Write}, node: f.Node}, true
 	case faults.ReadError:
-		return target{rate: f.Rate, domain: "disk read failure", operations: []string{"read"}, node: f.Node}, true
+		return target{rate: f.Rate, domain: "disk read failure", operations: []opkind.ID{opkind.Read}, node: f.Node}, true
 	}
 	return target{}, false
 }
@@ -95,7 +96,7 @@ func (f *hitFinder) watch(p *engine.Operation) {
 		return
 	}
 	in, _ := p.Where()
-	place := faults.Place{Node: sim.NodeID(p.Node), Operation: p.Op, In: in, Then: faults.KindOf(e.Fault)}
+	place := faults.Place{Node: sim.NodeID(p.Node), Operation: string(p.Op), In: in, Then: string(faults.KindOf(e.Fault))}
 	f.passes[place]++
 	place.Times = f.passes[place]
 

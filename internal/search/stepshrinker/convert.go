@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
@@ -101,13 +102,13 @@ func before(end time.Duration, steps []steplist.Step) (kept []steplist.Step) {
 }
 
 // without returns a plan without the entries that inject some kinds of fault.
-func without(plan faults.Plan, matches func(kind string) bool) faults.Plan {
+func without(plan faults.Plan, matches func(kind faultkind.ID) bool) faults.Plan {
 	return slices.DeleteFunc(slices.Clone(plan), func(e faults.Entry) bool {
 		switch aimed := e.Fault.(type) {
 		case faults.Place:
-			return matches(aimed.Then)
+			return matches(faultkind.ID(aimed.Then))
 		case faults.Point:
-			return matches(aimed.Then)
+			return matches(faultkind.ID(aimed.Then))
 		}
 		return matches(faults.KindOf(e.Fault))
 	})
@@ -124,12 +125,13 @@ func onlyTimesOperations(e faults.Entry) bool {
 	return false
 }
 
-func endsNode(kind string) bool {
-	return kind == "crash" || kind == "kill" || kind == "crashloop" || kind == "clientcrash"
+func endsNode(kind faultkind.ID) bool {
+	return kind == faultkind.Crash || kind == faultkind.Kill || kind == faultkind.CrashLoop || kind == faultkind.ClientCrash
 }
 
 // isStep reports whether a kind of fault only decides which steps happen, and when.
-func isStep(kind string) bool {
+func isStep(kind faultkind.ID) bool {
 	known, _ := faults.FindKind(kind)
-	return endsNode(kind) || kind == "pause" || kind == "clientpause" || known.Family == "links" && kind != "corrupt"
+	return endsNode(kind) || kind == faultkind.Pause || kind == faultkind.ClientPause ||
+		known.Family == faults.Links && kind != faultkind.Corrupt
 }

@@ -1,6 +1,7 @@
 package stepshrinker
 
 import (
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -14,7 +15,7 @@ func absentFrom(failed *runner.Result) (absent []string) {
 	}
 	plan := failed.PlainPlan()
 	// The pause of a client counts as a pause and as a delay, but gives a list no right to those of servers and links.
-	others := without(plan, func(kind string) bool { return kind == steplist.ClientPause })
+	others := without(plan, func(kind faultkind.ID) bool { return kind == faultkind.ClientPause })
 	for _, kind := range steplist.Implicit {
 		present := hasEffect(others, kind)
 		if kind == steplist.ClientPause {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -29,7 +30,7 @@ func startsOfStall(failed *runner.Result, plans []faults.Plan, steps []steplist.
 // the core, it then does so for ever.
 func (m *minimizer) keepsAway(e faults.Entry) bool {
 	kind := faults.KindOf(e.Fault)
-	stops := kind == "pause" || endsNode(kind) || isStep(kind) && hasEffect(faults.Plan{e}, steplist.Loss)
+	stops := kind == faultkind.Pause || endsNode(kind) || isStep(kind) && hasEffect(faults.Plan{e}, steplist.Loss)
 	return stops && (e.For == 0 || m.origin+e.At+e.For >= m.span)
 }
 

@@ -42,7 +42,8 @@ func (a anyInput) draw(config runner.Config) runner.Config {
 		}
 		value := anyValue(p, config.Seed)
 		if p.ID == "faults" && !a.hunt.Scenario.General() {
-			value = cmp.Or(withoutRequests[value], value)
+			profile := faults.ProfileID(value)
+			value = string(cmp.Or(withoutRequests[profile], profile))
 		}
 		config = withDefault(a.hunt.Scenario, config, p.ID, value)
 	}
@@ -59,7 +60,10 @@ func (a anyInput) draw(config runner.Config) runner.Config {
 // withoutRequests has a substitute for each profile that draws kinds of fault as if Setup.With had them, such as write
 // errors although the test excludes full disks. The substitutes keep to what the test has said. Without a
 // database, the profile of that name stands for "connection".
-var withoutRequests = map[string]string{"recovery": "disk", "connection": "network", "database": "chaos"}
+var withoutRequests = map[faults.ProfileID]faults.ProfileID{
+	faults.ProfileRecovery: faults.ProfileDisk, faults.ProfileConnection: faults.ProfileNetwork,
+	faults.ProfileDatabase: faults.ProfileChaos,
+}
 
 // anyValue draws a value of a parameter. Values that make a run larger are at most eight
 // times the default, so that most runs are short.
@@ -83,8 +87,11 @@ func anyValue(p runner.Parameter, seed uint64) string {
 		words := p.OneOf
 		// Nothing says whether the world has programs, or allows clocks that stay wrong. The mix is made of the others.
 		if p.ID == "faults" {
-			left := []string{"deploy", "restart", "clockstep", "cloud", "mix"}
-			words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(left, word) })
+			left := []faults.ProfileID{
+				faults.ProfileDeploy, faults.ProfileRestart, faults.ProfileClockStep, faults.ProfileCloud, faults.ProfileMix,
+			}
+			words = slices.DeleteFunc(slices.Clone(words),
+				func(word string) bool { return slices.Contains(left, faults.ProfileID(word)) })
 		}
 		return words[d.N(uint64(len(words)))]
 	}

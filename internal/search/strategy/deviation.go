@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/core/choicelog"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/search/runspec"
 	"seedbed.example/sim"
@@ -87,6 +88,6 @@ func crashAfter(f runspec.Flow, n int) *faults.Point {
 	node := sim.NodeID(f.From)
 	return &faults.Point{
 		Node: node, Times: n, Sends: f.Kind,
-		Then: "crash", Nodes: []sim.NodeID{node}, Lasts: faults.Duration(crashLasts),
+		Then: string(faultkind.Crash), Nodes: []sim.NodeID{node}, Lasts: faults.Duration(crashLasts),
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/choicelog"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -226,9 +227,9 @@ func (x *exhaustive) chooseFaults(terms *executor.Terms) {
 	x.base.Plan = slices.Concat(allowed.Limit(benign), x.base.Plan)
 
 	hasCrashes := inProfile(faults.Crash{})
-	x.mayCrash = hasCrashes && allowed.CheckEffects(faults.Plan{{Fault: faults.Point{Then: "crash"}}}) == nil
+	x.mayCrash = hasCrashes && allowed.CheckEffects(faults.Plan{{Fault: faults.Point{Then: string(faultkind.Crash)}}}) == nil
 	if len(benign) == 0 && !hasCrashes {
-		x.unfitProfile = terms.Profile
+		x.unfitProfile = string(terms.Profile)
 	}
 }
 

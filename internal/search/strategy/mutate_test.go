@@ -54,7 +54,7 @@ func TestMutantsHaveValidPlansAndLeaveTheirParents(t *testing.T) {
 		}
 		damaged := make(map[sim.NodeID]bool)
 		for _, e := range m.plan {
-			if slices.Contains([]string{"bitrot", "unreadable", "misdirect"}, faults.KindOf(e.Fault)) {
+			if slices.Contains([]string{"bitrot", "unreadable", "misdirect"}, string(faults.KindOf(e.Fault))) {
 				damaged[reflect.ValueOf(e.Fault).FieldByName("Node").Interface().(sim.NodeID)] = true
 			}
 		}

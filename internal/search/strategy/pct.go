@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -51,7 +52,7 @@ func (p *pct) Generation() iter.Seq[runner.Config] {
 func (p *pct) Learn(o *executor.Outcome) {
 	if p.steps == 0 {
 		p.steps = max(o.Counts.Messages, 1)
-		p.delays = o.Terms != nil && !o.Terms.Allowance().Excludes("delay")
+		p.delays = o.Terms != nil && !o.Terms.Allowance().Excludes(faultkind.Delay)
 		p.from++
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/replayer"
@@ -62,8 +63,8 @@ type Figure struct {
 // All returns all strategies.
 func All() []Strategy {
 	return []Strategy{
-		{"random", "every run may have every kind of fault (profile chaos)", withProfile("chaos")},
-		{"swarm", "each run enables a random subset of the kinds of fault (profile swarm)", withProfile("swarm")},
+		{"random", "every run may have every kind of fault (profile chaos)", withProfile(faults.ProfileChaos)},
+		{"swarm", "each run enables a random subset of the kinds of fault (profile swarm)", withProfile(faults.ProfileSwarm)},
 		{"any", "each run draws its parameters, and a profile or a plan of faults, from all that are allowed", newAnyInput},
 		{"pct", "delays a few messages and timers by a lot, and changes which ones about --depth times per run", newPCT},
 		{"guided", "mutates the fault plans of runs that reached new states of the cluster", newGuided},
@@ -128,12 +129,12 @@ func (seeds) Figures() []Figure       { return nil }
 // withProfile returns the start function of a strategy that runs one seed after
 // another with the given fault profile. Faults that the hunt sets explicitly
 // take precedence.
-func withProfile(id string) func(h *Options) (Search, error) {
+func withProfile(id faults.ProfileID) func(h *Options) (Search, error) {
 	return func(h *Options) (Search, error) {
 		if h.Config.Plan != nil || h.Config.Parameters["faults"] != "" {
 			return overruled{seeds{h.Config, h.From}}, nil
 		}
-		return seeds{withDefault(h.Scenario, h.Config, "faults", id), h.From}, nil
+		return seeds{withDefault(h.Scenario, h.Config, "faults", string(id)), h.From}, nil
 	}
 }
 

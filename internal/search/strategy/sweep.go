@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
@@ -109,7 +110,7 @@ func (s *sweep) Learn(o *executor.Outcome) {
 	if s.place < len(s.first.Places) {
 		s.kinds[runspec.Aimed(o.Config.Plan).Then]++
 	} else {
-		s.kinds["buggify"]++
+		s.kinds[string(faultkind.Buggify)]++
 	}
 	s.plan++
 	if s.plan == len(s.places[s.place]) {

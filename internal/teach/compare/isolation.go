@@ -10,6 +10,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/isolation"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/protocols/transaction"
 	"seedbed.example/sim"
@@ -97,7 +98,7 @@ func transactions(w *sim.World, level string, set Settings) runner.Setup {
 			Keys:  set.of(isolationLists), Clients: set.of(isolationClients), Operations: 2 * set.of(isolationClients),
 			Functions: []history.Function{history.Txn}, Failed: transaction.ErrAborted,
 		},
-		Faults: "calm", Span: 10 * time.Millisecond,
+		Faults: string(faults.ProfileCalm), Span: 10 * time.Millisecond,
 	}
 }
 

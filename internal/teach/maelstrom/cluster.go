@@ -9,6 +9,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/network"
@@ -79,7 +80,7 @@ func newCluster(w *sim.World, values runner.Values, f fixed) *cluster {
 
 func (c *cluster) setup() runner.Setup {
 	// Each request has a timeout, so clients finish by themselves.
-	setup := runner.Setup{Check: c.check, Faults: "calm", Core: len(c.nodes), Bound: MaxTimeLimit}
+	setup := runner.Setup{Check: c.check, Faults: string(faults.ProfileCalm), Core: len(c.nodes), Bound: MaxTimeLimit}
 	setup.SetFaults(len(c.nodes), c.partitions())
 	return setup
 }

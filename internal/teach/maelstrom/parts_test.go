@@ -114,7 +114,7 @@ func TestPartitionsAreValid(t *testing.T) {
 			if err := (faults.Plan{{Fault: f}}).Check(faults.Shape{Nodes: n}); err != nil {
 				t.Fatal(err)
 			}
-			kinds[faults.KindOf(f)] = true
+			kinds[string(faults.KindOf(f))] = true
 		}
 	}
 	if len(kinds) != 2 {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/duration"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A Step is one event of one node. Its JSON is a part of repro files.
@@ -290,12 +291,12 @@ type Mishap struct {
 
 // The kinds of mishaps, which are named after the kinds of fault.
 const (
-	Loss      = "loss"
-	Delay     = "delay"
-	Duplicate = "duplicate"
-	Pause     = "pause" // it is later than the network may make it, so it has waited for its receiver
+	Loss      = string(faultkind.Loss)
+	Delay     = string(faultkind.Delay)
+	Duplicate = string(faultkind.Duplicate)
+	Pause     = string(faultkind.Pause) // it is later than the network may make it, so it has waited for its receiver
 
-	ClientPause = "clientpause" // only for [List.Without]
+	ClientPause = string(faultkind.ClientPause) // only for [List.Without]
 )
 
 // An Overdue is a node that is paused when a list ends: a timer or a message has waited for it since some time.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/core/faultkind"
 )
 
 // A Reach counts how often runs have got to something that the test has named. It has no bearing on the verdict, but shows
@@ -60,8 +61,9 @@ func (e *Evidence) addReach(r Reach) {
 
 // A RealFault is a kind of fault that production has, and that a setup may lack.
 type RealFault struct {
-	Kind, Words string
-	Target      Target
+	Kind   faultkind.ID
+	Words  string
+	Target Target
 }
 
 // A Target is what a world needs for a kind of fault to matter.
@@ -79,21 +81,21 @@ const (
 
 // RealFaults are those that a test names if it never draws them. Of similar kinds they have one.
 var RealFaults = []RealFault{
-	{"crash", "power failures", AnyServer},
-	{"kill", "killed processes", Disks}, // otherwise that is like a crash
-	{"clientcrash", "crashes of clients", Clients},
-	{"pause", "pauses", AnyServer},
-	{"partition", "partitions", Cluster},
-	{"loss", "lost messages", AnyServer},
-	{"duplicate", "duplicate messages", AnyServer},
-	{"delay", "late messages", AnyServer},
-	{"clockdrift", "clock drift", AnyServer},
-	{"clockstep", "lasting steps of the wall clock", AnyServer},
-	{"syncfailure", "failing syncs", Disks},
-	{"writeerror", "failing writes", Disks},
-	{"diskfull", "full disks", Disks},
-	{"bitrot", "damaged data", Disks},
-	{"newaddress", "new addresses", Machines},
-	{"blackhole", "connections that die silently", Machines},
-	{"failover", "failovers of the database", Databases},
+	{faultkind.Crash, "power failures", AnyServer},
+	{faultkind.Kill, "killed processes", Disks}, // otherwise that is like a crash
+	{faultkind.ClientCrash, "crashes of clients", Clients},
+	{faultkind.Pause, "pauses", AnyServer},
+	{faultkind.Partition, "partitions", Cluster},
+	{faultkind.Loss, "lost messages", AnyServer},
+	{faultkind.Duplicate, "duplicate messages", AnyServer},
+	{faultkind.Delay, "late messages", AnyServer},
+	{faultkind.ClockDrift, "clock drift", AnyServer},
+	{faultkind.ClockStep, "lasting steps of the wall clock", AnyServer},
+	{faultkind.SyncFailure, "failing syncs", Disks},
+	{faultkind.WriteError, "failing writes", Disks},
+	{faultkind.DiskFull, "full disks", Disks},
+	{faultkind.BitRot, "damaged data", Disks},
+	{faultkind.NewAddress, "new addresses", Machines},
+	{faultkind.Blackhole, "connections that die silently", Machines},
+	{faultkind.Failover, "failovers of the database", Databases},
 }
