@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"slices"
 	"testing"
+	"time"
 
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/run/faults"
@@ -27,18 +27,12 @@ func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 	if first.Digest != second.Digest || first.Counts != second.Counts {
 		t.Fatalf("twice in one process: %v and %v, %+v and %+v", first.Digest, second.Digest, first.Counts, second.Counts)
 	}
-	for _, kind := range faults.Kinds() {
-		undrawn := []string{"syncignored", "stop", "upgrade", "rollback"}         // by all profiles, or without programs
-		undrawn = append(undrawn, "kill", "disklimit", "writeerror", "readerror") // or without machines
-		undrawn = append(undrawn, "reset", "stall", "lookup", "preempt", "place")
-		undrawn = append(undrawn, "dbcommit", "dbslow", "dbfull", "dbrestart", "failover")      // or without a database
-		undrawn = append(undrawn, "api", "slowstart", "clockstep", "action")                    // see TestFaultsOfServicesRepeat
-		undrawn = append(undrawn, "newaddress", "nxdomain", "blackhole")                        // see TestCloudFindsAndExplains
-		undrawn = append(undrawn, "outage", "longvalues")                                       // see mustReplay in sim/machinetest
-		undrawn = append(undrawn, "react", "clientpause", "clientcut", "steady", "hold", "cue") // only the mix has them: see .ci/determinism
-		undrawn = append(undrawn, "clientcrash", "refuse")                                      // see TestRunsWithCrashesOfClientsRepeat
-		if first.Injected[kind.ID] == 0 && !slices.Contains(undrawn, kind.ID) {
-			t.Errorf("no run has a fault of kind %s, so it is not tested", kind.ID)
+	// Other tests repeat the kinds that need programs or a request, and .ci/determinism those that only the mix has.
+	chaos, _ := faults.FindProfile(faults.ProfileChaos)
+	drawable := chaos.Kinds(faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Vote"}, Alternatives: []string{"late"}})
+	for _, kind := range drawable {
+		if first.Injected[string(kind)] == 0 {
+			t.Errorf("no run has a fault of kind %s, so it is not tested", kind)
 		}
 	}
 	for _, threads := range []string{"1", "2", "8"} {

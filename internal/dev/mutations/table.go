@@ -41,7 +41,7 @@ var table = []mutation{
 		[]tests{{"internal/core/simdisk", ""}, {"internal/realcode/linux", ""}},
 	},
 	{
-		"ring-leaves-three-up", "internal/run/faults/limits.go",
+		"ring-leaves-three-up", "internal/run/faults/partition.go",
 		"f.Nodes[min(2, len(f.Nodes)):]", "f.Nodes[min(3, len(f.Nodes)):]",
 		[]tests{{"internal/run/faults", "AtMostMaxDown"}},
 	},
@@ -314,8 +314,8 @@ var table = []mutation{
 		[]tests{{runner, "ListPausesNoClient"}},
 	},
 	{
-		"client-pause-too-long", "internal/run/faults/limits.go",
-		`case ClientPause, Stall:`, `case Stall:`,
+		"client-pause-too-long", "internal/run/faults/client.go",
+		`time.Duration { return length }`, `time.Duration { return 0 }`,
 		[]tests{{"internal/run/faults", "PauseOfAClient"}},
 	},
 	{

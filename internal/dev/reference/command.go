@@ -212,6 +212,9 @@ func namesOnly(section string) func() (string, error) {
 func kindsOfFault() (string, error) {
 	rows := table{{"fault", "what happens", "fields"}}
 	for _, k := range faults.Kinds() {
+		if faults.IsOnRequest(k) {
+			k.Summary += " (on request)"
+		}
 		var fields []string
 		for _, p := range k.Parameters {
 			fields = append(fields, code(p.ID))

@@ -7,7 +7,6 @@ import (
 	"go/format"
 	"go/types"
 	"reflect"
-	"slices"
 	"strings"
 
 	"seedbed.example/internal/base/module"
@@ -17,9 +16,6 @@ import (
 // faultTypesFile declares the public names of the structs of package faults. They are aliases, of which go doc shows no
 // fields, so their comments list those.
 const faultTypesFile = "sim/faults/types.go"
-
-// ofTheSearch are the kinds of fault that nobody writes into a plan.
-var ofTheSearch = []string{"react", "hold", "outage", "cue", "steady", "longvalues"}
 
 // publicLinks adapts the links of a comment to that file, which does not import the packages that they name. The field of an
 // alias can have no link at all.
@@ -34,7 +30,7 @@ func (s *source) faultTypes() (string, error) {
 	inner := s.packages["internal/run/faults"]
 	names := []string{"Entry", "Shape", "Kind"}
 	for _, kind := range faults.Kinds() {
-		if !slices.Contains(ofTheSearch, kind.ID) {
+		if !faults.IsOfSearch(kind) {
 			names = append(names, faults.TypeOf(kind).Name())
 		}
 	}

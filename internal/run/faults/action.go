@@ -8,6 +8,17 @@ type Action struct {
 	Name string `json:"name" doc:"the name of the action"`
 }
 
+func (Action) row() row {
+	return row{
+		id:        faultkind.Action,
+		family:    Operations,
+		summary:   "the operator carries out one of the actions of the world",
+		standsFor: "backup, restore, removal of a member",
+		harmless:  true,
+		generator: generator{needs: hasActions, make: (*draw).action, series: (*draw).actions},
+	}
+}
+
 func (f Action) String() string { return "let the operator do “" + f.Name + "”" }
 
 func (f Action) check(s Shape) error { return checkName("name", f.Name, s.Actions) }
@@ -22,8 +33,6 @@ func (f Action) inject(in *Injector) func() {
 
 // An operator carries out an [Action]. It calls began when it gets to that.
 type operator = func(name string, began func())
-
-var actions = generator{kind: faultkind.Action, needs: hasActions, make: (*draw).action, series: (*draw).actions}
 
 func (d *draw) action() Fault { return Action{d.shape.Actions[d.N(uint64(len(d.shape.Actions)))]} }
 

@@ -46,9 +46,9 @@ func (p Profile) Allowance(s Shape) Allowance {
 	}
 	for i := range kinds {
 		k := &kinds[i]
-		named := slices.IndexFunc(k.traits.effects, func(effect faultkind.ID) bool { return a.excludedBy[effect] == effect })
+		named := slices.IndexFunc(k.effects, func(effect faultkind.ID) bool { return a.excludedBy[effect] == effect })
 		if named >= 0 && !a.Excludes(k.id) && !a.requests(k.id) {
-			a.excludedBy[k.id] = k.traits.effects[named]
+			a.excludedBy[k.id] = k.effects[named]
 		}
 	}
 	return a
@@ -65,16 +65,16 @@ func (a *Allowance) requests(kind faultkind.ID) bool {
 
 // permits reports whether a plan may have faults of a kind, if its profile has a generator for them.
 func (a *Allowance) permits(kind faultkind.ID) bool {
-	t := traitsByID(kind)
+	k := kindWithID(kind)
 	switch {
 	case a.excludedBy[kind] != "":
 		return false
 	case a.requests(kind):
 		return true
-	case t.relative != "":
-		return a.excludedBy[t.relative] != t.relative
+	case k.relative != "":
+		return a.excludedBy[k.relative] != k.relative
 	default:
-		return !t.onRequest
+		return !k.onRequest
 	}
 }
 
@@ -180,7 +180,7 @@ func interrupts(kind faultkind.ID) bool {
 // permitsAsPart reports whether a kind that is permitted consists of faults of another one. A test with only crash loops
 // must survive each of their crashes.
 func (a *Allowance) permitsAsPart(kind faultkind.ID) bool {
-	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.traits.part == kind && a.permits(k.id) })
+	return slices.ContainsFunc(kinds, func(k Kind) bool { return k.part == kind && a.permits(k.id) })
 }
 
 // Limit is [Limit], and also leaves out the entries that have an excluded effect.

@@ -19,20 +19,17 @@ func DrawAny(d *choice.Stream, s Shape) Plan {
 	plan, a := Plan{}, Profile{}.Allowance(s)
 	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool {
 		namesClient := slices.ContainsFunc(k.Parameters, func(p Parameter) bool { return p.ID == "client" })
-		if onlyReacts(k.id) || namesClient { // a shape need not have the names of its clients
+		if k.ofSearch || namesClient { // a shape need not have the names of its clients
 			return true
 		}
-		if k.id == faultkind.Outage || k.id == faultkind.LongValues { // only the default search has controls for them
-			return true
-		}
-		if k.traits.onRequest {
+		if k.onRequest {
 			return !a.permits(k.id)
 		}
-		ofPrograms := slices.ContainsFunc(deployGenerators, func(g generator) bool { return g.kind == k.id })
+		ofPrograms := hasGenerator(deployGenerators, k.id)
 		if k.id == faultkind.API && !hasAPI(s) || k.id == faultkind.Action {
 			return true
 		}
-		return ofPrograms && len(s.having(0)) == 0 || k.traits.relative != "" && !a.permits(k.id) ||
+		return ofPrograms && len(s.having(0)) == 0 || k.relative != "" && !a.permits(k.id) ||
 			k.id == faultkind.Place // only a run tells which places there are
 	})
 	for range d.N(9) {

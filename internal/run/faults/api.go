@@ -28,6 +28,33 @@ type API struct {
 	Waits Duration `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
+func (API) row() row {
+	return row{
+		id:        faultkind.API,
+		family:    Links,
+		summary:   "an outside API refuses a request, is slow, or carries it out and then answers with an error or not at all",
+		standsFor: "outage or rate limit of a provider, gateway that times out",
+		notesHits: true,
+		generator: generator{max: 4, needs: hasAPI, make: func(d *draw) Fault {
+			// A request that took effect without an answer is the case that clients most often get wrong.
+			failures := []string{"unanswered", "unanswered", "slow", "503", "429"}
+			f := API{Node: d.shape.APIs[d.N(uint64(len(d.shape.APIs)))], Then: failures[d.N(uint64(len(failures)))]}
+			f.Times = []int{1, 1, 2, 3, 0}[d.N(5)]
+			variant := d.N(10)
+			if f.Then == "slow" || f.Then == "unanswered" && d.N(2) == 1 {
+				f.By = Duration(50 * time.Millisecond << variant)
+			}
+			// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect.
+			refusal := f.Then == "503" || f.Then == "429"
+			if refusal && variant >= 4 {
+				f.Handled = f.Then == "429" || variant >= 7
+				f.Then = ambiguousStatuses[variant%3]
+			}
+			return f
+		}},
+	}
+}
+
 // ambiguousStatuses don't tell a client whether its request has taken effect.
 var ambiguousStatuses = []string{"500", "502", "504"}
 
@@ -72,21 +99,3 @@ func (f API) inject(in *Injector) func() {
 		return api.Fail(f.Then, f.Handled, f.Times, time.Duration(f.By), hit)
 	})
 }
-
-var apiFailures = generator{kind: faultkind.API, max: 4, needs: hasAPI, make: func(d *draw) Fault {
-	// A request that took effect without an answer is the case that clients most often get wrong.
-	failures := []string{"unanswered", "unanswered", "slow", "503", "429"}
-	f := API{Node: d.shape.APIs[d.N(uint64(len(d.shape.APIs)))], Then: failures[d.N(uint64(len(failures)))]}
-	f.Times = []int{1, 1, 2, 3, 0}[d.N(5)]
-	variant := d.N(10)
-	if f.Then == "slow" || f.Then == "unanswered" && d.N(2) == 1 {
-		f.By = Duration(50 * time.Millisecond << variant)
-	}
-	// Six of ten refusals become ambiguous statuses, and three of four of those follow an effect.
-	refusal := f.Then == "503" || f.Then == "429"
-	if refusal && variant >= 4 {
-		f.Handled = f.Then == "429" || variant >= 7
-		f.Then = ambiguousStatuses[variant%3]
-	}
-	return f
-}}

@@ -1,6 +1,9 @@
 package faults
 
 import (
+	"time"
+
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/network"
 	"seedbed.example/sim"
 )
@@ -10,9 +13,32 @@ type ClientPause struct {
 	Client string `json:"client" doc:"the name of the client, such as \"client 1\""`
 }
 
+func (ClientPause) row() row {
+	return row{
+		id:        faultkind.ClientPause,
+		family:    Machines,
+		summary:   "a client pauses while messages wait for it",
+		standsFor: "long garbage collection, laptop that sleeps",
+		drawnBy:   "a reaction",
+		effects:   []faultkind.ID{faultkind.Pause, faultkind.Delay},
+		afterBoot: true,
+	}
+}
+
 // ClientCut drops all messages between a client and the servers.
 type ClientCut struct {
 	Client string `json:"client" doc:"the name of the client, such as \"client 1\""`
+}
+
+func (ClientCut) row() row {
+	return row{
+		id:        faultkind.ClientCut,
+		family:    Links,
+		summary:   "a client is cut off from all servers",
+		standsFor: "lost wireless connection, failed load balancer",
+		drawnBy:   "a reaction",
+		effects:   []faultkind.ID{faultkind.Partition, faultkind.Loss},
+	}
 }
 
 func (f ClientPause) String() string { return "pause " + f.Client }
@@ -21,6 +47,8 @@ func (f ClientCut) String() string   { return "cut off " + f.Client + " from the
 func (f ClientPause) inject(in *Injector) func() {
 	return each(in.clientNamed(f.Client), func(client sim.NodeID) (heal func()) { return Pause{client}.inject(in) })
 }
+
+func (ClientPause) longestDelay(length time.Duration) time.Duration { return length }
 
 func (f ClientCut) inject(in *Injector) func() {
 	return each(in.clientNamed(f.Client), func(client sim.NodeID) (heal func()) { return in.cutClient(client, in.nodes) })

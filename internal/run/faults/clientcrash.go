@@ -18,14 +18,21 @@ type ClientCrash struct {
 	Client string `json:"client" doc:"the name of the client, such as \"client 1\""`
 }
 
+func (ClientCrash) row() row {
+	return row{
+		id:        faultkind.ClientCrash,
+		family:    Machines,
+		summary:   "a client crashes, and its function starts again with its disk when the fault ends",
+		standsFor: "deployment of the application, phone that runs out of power",
+		onRequest: true,
+		generator: generator{needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes},
+	}
+}
+
 func (f ClientCrash) String() string { return "crash " + f.Client }
 
 func (f ClientCrash) inject(in *Injector) func() {
 	return each(slices.DeleteFunc(in.clientNamed(f.Client), in.world.Finished), in.down)
-}
-
-func (ClientCrash) generator() generator {
-	return generator{kind: faultkind.ClientCrash, needs: hasClients, make: (*draw).clientCrash, series: (*draw).clientCrashes}
 }
 
 func (d *draw) clientCrash() Fault { return ClientCrash{among(d, d.shape.Clients...)} }

@@ -16,6 +16,22 @@ type ClockStep struct {
 	By   Duration   `json:"by" doc:"how far, negative for back" range:"-87600h..87600h"`
 }
 
+func (ClockStep) row() row {
+	return row{
+		id:        faultkind.ClockStep,
+		family:    Clocks,
+		summary:   "a wall clock is stepped by seconds or by up to a year, and stays so",
+		standsFor: "wrong time server, restored snapshot of a VM",
+		onRequest: true,
+		effects:   []faultkind.ID{faultkind.ClockJump},
+		lingers:   true,
+		generator: generator{series: (*draw).steps, make: func(d *draw) Fault {
+			return ClockStep{d.node(), d.step()}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault { return ClockStep{Node: node, By: century / 10} },
+	}
+}
+
 func (f ClockStep) String() string {
 	direction := "forward"
 	if f.By < 0 {
@@ -39,19 +55,14 @@ func (f ClockStep) inject(in *Injector) func() {
 	return func() {}
 }
 
+func (f ClockStep) clockError(time.Duration) (drift int, offset time.Duration) {
+	return 0, time.Duration(f.By).Abs()
+}
+
 // stepSizes are just beyond the times after which things commonly expire.
 var stepSizes = []time.Duration{
 	2 * time.Second, 20 * time.Second, 2 * time.Minute, 20 * time.Minute, 2 * time.Hour, 13 * time.Hour,
 	2 * day, 8 * day, 32 * day, 91 * day, 366 * day,
-}
-
-func (ClockStep) generator() generator { return clockSteps(false) }
-
-// clockSteps returns the generator of steps. If it is requested, each shape gets them as if its With had them.
-func clockSteps(requested bool) generator {
-	return generator{kind: faultkind.ClockStep, requested: requested, series: (*draw).steps, make: func(d *draw) Fault {
-		return ClockStep{d.node(), d.step()}
-	}}
 }
 
 // step draws the size of a step, within [Shape.MaxOffset] if possible.
@@ -81,8 +92,8 @@ func (d *draw) steps() (plan Plan) {
 	return plan
 }
 
-// smallerSteps returns the fault with each of the usual sizes below its own, the smallest first.
-func (f ClockStep) smallerSteps() (all []Fault) {
+// simpler returns the fault with each of the usual sizes below its own, the smallest first.
+func (f ClockStep) simpler() (all []Fault) {
 	for _, size := range stepSizes {
 		if size >= time.Duration(f.By).Abs() {
 			break

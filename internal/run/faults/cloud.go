@@ -21,10 +21,34 @@ type NewAddress struct {
 	Unreachable bool       `json:"unreachable,omitempty" doc:"connecting to the old address fails with EHOSTUNREACH after 3s, instead of timing out"`
 }
 
+func (NewAddress) row() row {
+	return row{
+		id:        faultkind.NewAddress,
+		family:    Links,
+		summary:   "a server that goes down comes back with a new address, and nothing answers at the old one",
+		standsFor: "pod or instance that is replaced",
+		onRequest: true,
+		notesHits: true,
+		generator: generator{needs: hasConnections, make: (*draw).newAddress, series: (*draw).newAddresses},
+	}
+}
+
 // NXDomain makes the name server answer that the name of a server does not exist, whenever that is down while the entry
 // lasts. Other faults take it down.
 type NXDomain struct {
 	Node sim.NodeID `json:"node" doc:"the server"`
+}
+
+func (NXDomain) row() row {
+	return row{
+		id:        faultkind.NXDomain,
+		family:    Links,
+		summary:   "the name of a server does not exist while it is down",
+		standsFor: "headless service of Kubernetes, DNS of Docker or Consul",
+		onRequest: true,
+		notesHits: true,
+		generator: generator{needs: hasConnections, make: (*draw).nxDomain, series: (*draw).nxDomains},
+	}
 }
 
 // Blackhole loses one TCP segment, which it selects as [Reset] does, and all others of its connection for the rest of the
@@ -35,6 +59,19 @@ type Blackhole struct {
 	When    string     `json:"when" doc:"what the node does with the first message that is lost" range:"receives|sends"`
 	Times   int        `json:"times" doc:"which message, counted from when the entry begins" range:"1..1000000000"`
 	Clients bool       `json:"clients,omitempty" doc:"only messages from and to clients count"`
+}
+
+func (Blackhole) row() row {
+	return row{
+		id:        faultkind.Blackhole,
+		family:    Links,
+		summary:   "one connection dies for good without a reset, while new ones work",
+		standsFor: "NAT gateway or load balancer that forgets a connection",
+		onRequest: true,
+		effects:   []faultkind.ID{faultkind.Loss},
+		notesHits: true,
+		generator: generator{needs: hasConnections, make: (*draw).blackhole, series: (*draw).blackholes},
+	}
 }
 
 func (f NewAddress) String() string {
@@ -75,17 +112,12 @@ func (f Blackhole) inject(in *Injector) func() {
 }
 
 // cloudGenerators are used only by the profile "cloud", or if [Shape.With] has their kinds.
-var cloudGenerators = []generator{
-	{kind: faultkind.NewAddress, requested: true, needs: hasConnections, make: (*draw).newAddress, series: (*draw).newAddresses},
-	{kind: faultkind.NXDomain, requested: true, needs: hasConnections, make: (*draw).nxDomain, series: (*draw).nxDomains},
-	{kind: faultkind.Blackhole, requested: true, needs: hasConnections, make: (*draw).blackhole, series: (*draw).blackholes},
-	{kind: faultkind.Failover, requested: true, needs: hasDatabases, make: (*draw).failover, series: (*draw).failovers},
-}
+var cloudGenerators = requested(generatorsOf(NewAddress{}, NXDomain{}, Blackhole{}, Failover{}))
 
 // cloudRestarts take servers down, which new addresses and missing names need. They are few, because a restart also
 // cures a program that is stuck on an old address or a dead connection.
 var cloudRestarts = []generator{
-	atMost(2, crashGenerators[0]), atMost(2, recoveryGenerators(false)[0]), atMost(2, stops),
+	atMost(2, crashGenerators[0]), atMost(2, kills), atMost(2, stops),
 }
 
 // cloudProfile has the generators of the profile "cloud".

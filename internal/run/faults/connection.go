@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"time"
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/faultkind"
@@ -23,6 +24,25 @@ type Reset struct {
 	Clients bool       `json:"clients,omitempty" doc:"only messages from and to clients count"`
 }
 
+func (Reset) row() row {
+	return row{
+		id:        faultkind.Reset,
+		family:    Links,
+		summary:   "one connection is reset, before or just after a request took effect",
+		standsFor: "proxy or load balancer that restarts, firewall that forgets a connection",
+		effects:   []faultkind.ID{faultkind.Loss},
+		relative:  faultkind.Loss,
+		notesHits: true,
+		generator: generator{max: 6, make: func(d *draw) Fault { return d.reset() }},
+		aim: &aim{
+			verb:   "reset the connection of",
+			before: connected,
+			fault:  func(f Place) Fault { return f.reset() },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Reset{Node: node, When: "sends", Times: 1, Clients: true} },
+	}
+}
+
 // Stall stalls the connection of one message, which it selects as [Reset] does. What is due on that connection in
 // either direction arrives when the fault ends. Other connections between the same machines go on.
 type Stall struct {
@@ -32,11 +52,49 @@ type Stall struct {
 	Clients bool       `json:"clients,omitempty" doc:"only messages from and to clients count"`
 }
 
+func (Stall) row() row {
+	return row{
+		id:        faultkind.Stall,
+		family:    Links,
+		summary:   "one connection stalls while the others go on",
+		standsFor: "bad path among several, full buffer of a proxy",
+		effects:   []faultkind.ID{faultkind.Clog, faultkind.Delay},
+		relative:  faultkind.Clog,
+		notesHits: true,
+		generator: generator{max: 3, make: func(d *draw) Fault {
+			if d.shape.MaxDelay > 0 && !d.shape.Connections { // without TCP, it would add to the other delays of a message
+				return nil
+			}
+			return Stall(d.reset())
+		}},
+		aim: &aim{
+			verb: "stall a connection of", lasts: 2 * time.Second,
+			before: connected,
+			fault:  func(f Place) Fault { return Stall(f.reset()) },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Stall{Node: node, When: "receives", Times: 1} },
+	}
+}
+
 // Lookup makes the name server fail for the names of some nodes, on all other machines. In a run with this fault they
 // are not in /etc/hosts there. It has no effect on nodes that are no machines.
 type Lookup struct {
 	Nodes  []sim.NodeID `json:"nodes" doc:"the nodes whose names can't be looked up"`
 	Silent bool         `json:"silent,omitempty" doc:"queries time out, instead of getting the answer SERVFAIL"`
+}
+
+func (Lookup) row() row {
+	return row{
+		id:        faultkind.Lookup,
+		family:    Links,
+		summary:   "name lookups of some machines fail or time out",
+		standsFor: "overloaded or restarting DNS server",
+		relative:  faultkind.Loss,
+		notesHits: true,
+		generator: generator{max: 2, needs: hasConnections, make: func(d *draw) Fault {
+			return Lookup{d.victims(), d.N(4) == 1}
+		}},
+	}
 }
 
 func (f Reset) String() string { return "reset the connection " + f.message() }
@@ -73,6 +131,8 @@ func (f Stall) inject(in *Injector) func() {
 	return connections.Stall(in.world, Reset(f).selects(), in.awaitHit())
 }
 
+func (Stall) longestDelay(length time.Duration) time.Duration { return length }
+
 func (f Lookup) prepare(in *Injector) {
 	for _, node := range f.Nodes {
 		in.useNameServer(node)
@@ -84,23 +144,6 @@ func (f Lookup) inject(in *Injector) func() {
 	return each(f.Nodes, func(node sim.NodeID) (heal func()) {
 		return atPart(in.partsOf(node).Name, func(name ability.Name) func() { return name.FailLookups(f.Silent, hit) })
 	})
-}
-
-// connectionGenerators returns the generators of these faults. If they are requested, each shape gets them as if its With
-// had them.
-func connectionGenerators(requested bool) []generator {
-	return []generator{
-		{kind: faultkind.Reset, max: 6, requested: requested, make: func(d *draw) Fault { return d.reset() }},
-		{kind: faultkind.Stall, max: 3, requested: requested, make: func(d *draw) Fault {
-			if d.shape.MaxDelay > 0 && !d.shape.Connections { // without TCP, it would add to the other delays of a message
-				return nil
-			}
-			return Stall(d.reset())
-		}},
-		{kind: faultkind.Lookup, max: 2, requested: requested, needs: hasConnections, make: func(d *draw) Fault {
-			return Lookup{d.victims(), d.N(4) == 1}
-		}},
-	}
 }
 
 // reset draws the message of a fault. Half are those of clients, which are rare among heartbeats.

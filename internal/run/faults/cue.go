@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -13,6 +14,17 @@ type Cue struct {
 	Client    string `json:"client" doc:"the name of the client, such as \"client 1\""`
 	Operation int    `json:"operation" doc:"which of its operations it is" range:"1..1000000000"`
 	Read      bool   `json:"read,omitempty" doc:"whether that operation of a store is replaced by a read of the key that was changed last"`
+}
+
+func (Cue) row() row {
+	return row{
+		id:        faultkind.Cue,
+		family:    Operations,
+		summary:   "an idle client sends its next operation at once",
+		standsFor: "a request at the worst moment",
+		drawnBy:   "a reaction",
+		ofSearch:  true,
+	}
 }
 
 func (f Cue) String() string {

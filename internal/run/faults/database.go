@@ -23,6 +23,20 @@ type DBCommit struct {
 	Waits Duration `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
+func (DBCommit) row() row {
+	return row{
+		id:        faultkind.DBCommit,
+		family:    Databases,
+		summary:   "a connection is lost just before or just after a commit",
+		standsFor: "failover, proxy that restarts",
+		effects:   []faultkind.ID{faultkind.Reset},
+		notesHits: true,
+		generator: generator{max: 6, needs: hasDatabases, make: func(d *draw) Fault {
+			return DBCommit{Node: d.database(), When: []string{"after", "before", "after"}[d.N(3)], Times: int(1 + d.N(3))}
+		}},
+	}
+}
+
 // DBSlow makes statements and commits of a database take longer. A statement waits when it has taken its snapshot or
 // between two rows. A commit waits while it holds its locks, and can't be canceled. The wait ends with the fault at the
 // latest.
@@ -32,6 +46,18 @@ type DBSlow struct {
 	By   Duration    `json:"by" doc:"the longest delay" range:"1ms..1h"`
 }
 
+func (DBSlow) row() row {
+	return row{
+		id:        faultkind.DBSlow,
+		family:    Databases,
+		summary:   "slow statements and commits",
+		standsFor: "bad query plan, checkpoint, lagging synchronous replica",
+		generator: generator{max: 2, needs: hasDatabases, make: func(d *draw) Fault {
+			return DBSlow{d.database(), d.upTo(choice.Always), Duration(5 * time.Millisecond << d.N(10))}
+		}},
+	}
+}
+
 // DBFull makes a database refuse new connections with the error "too many clients", as if other clients had taken all
 // but a few.
 type DBFull struct {
@@ -39,9 +65,32 @@ type DBFull struct {
 	Left int        `json:"left,omitempty" doc:"how many sessions may be open" range:"0..1000"`
 }
 
+func (DBFull) row() row {
+	return row{
+		id:        faultkind.DBFull,
+		family:    Databases,
+		summary:   "too many connections: new ones are refused",
+		standsFor: "another client that leaks connections",
+		notesHits: true,
+		generator: generator{max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
+	}
+}
+
 // DBRestart shuts a database down, and starts it when the fault ends. Unlike after a [Crash], its clients are told.
 type DBRestart struct {
 	Node sim.NodeID `json:"node" doc:"the database"`
+}
+
+func (DBRestart) row() row {
+	return row{
+		id:        faultkind.DBRestart,
+		family:    Databases,
+		summary:   "a database is shut down, and starts when the fault ends",
+		standsFor: "minor upgrade, change of a setting",
+		effects:   []faultkind.ID{faultkind.Stop},
+		takesDown: true,
+		generator: generator{max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBRestart{d.database()} }},
+	}
 }
 
 func (f DBCommit) String() string {
@@ -95,17 +144,6 @@ func (f DBRestart) inject(in *Injector) func() {
 		hit()
 		return d.ShutDown()
 	})
-}
-
-var databaseGenerators = []generator{
-	{kind: faultkind.DBCommit, max: 6, needs: hasDatabases, make: func(d *draw) Fault {
-		return DBCommit{Node: d.database(), When: []string{"after", "before", "after"}[d.N(3)], Times: int(1 + d.N(3))}
-	}},
-	{kind: faultkind.DBSlow, max: 2, needs: hasDatabases, make: func(d *draw) Fault {
-		return DBSlow{d.database(), d.upTo(choice.Always), Duration(5 * time.Millisecond << d.N(10))}
-	}},
-	{kind: faultkind.DBFull, max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBFull{d.database(), int(d.N(4))} }},
-	{kind: faultkind.DBRestart, max: 1, needs: hasDatabases, make: func(d *draw) Fault { return DBRestart{d.database()} }},
 }
 
 func (d *draw) database() sim.NodeID { return d.shape.Databases[d.N(uint64(len(d.shape.Databases)))] }

@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/sim"
@@ -16,6 +17,30 @@ import (
 type Stop struct {
 	Node  sim.NodeID `json:"node" doc:"the node whose program gets SIGTERM"`
 	Grace Duration   `json:"grace" doc:"time from SIGTERM to SIGKILL" range:"1ns..876000h"`
+}
+
+func (Stop) row() row {
+	return row{
+		id:        faultkind.Stop,
+		family:    Machines,
+		summary:   "a program gets SIGTERM, and SIGKILL after a grace period; it starts when the fault ends",
+		standsFor: "restart by a supervisor, drained host",
+		takesDown: true,
+		generator: generator{max: 2, needs: hasVersions, make: func(d *draw) Fault {
+			programs := d.shape.having(0)
+			longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
+			f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
+			if d.allowed.avoidsKills() {
+				f.Grace = fullGrace // a short one is a kill
+			}
+			return f
+		}},
+		aim: &aim{
+			verb: "stop", lasts: 100 * time.Millisecond,
+			after: []opkind.ID{opkind.Answer},
+			fault: func(f Place) Fault { return Stop{f.Node, fullGrace} },
+		},
+	}
 }
 
 // Upgrade is a rolling upgrade: one node after the other is stopped gracefully, and started with another of the
@@ -29,6 +54,23 @@ type Upgrade struct {
 	Down    Duration     `json:"down,omitempty" doc:"least time until the start; less than every" range:"0s..24h"`
 }
 
+func (Upgrade) row() row {
+	return row{
+		id:        faultkind.Upgrade,
+		family:    Machines,
+		summary:   "rolling upgrade: servers are stopped in turn, and started in a later version",
+		standsFor: "deployment of a new release",
+		effects:   []faultkind.ID{faultkind.Stop},
+		part:      faultkind.Stop,
+		generator: generator{needs: hasVersions, series: (*draw).deployment, make: func(d *draw) Fault {
+			if nodes := d.shape.having(1); len(nodes) > 0 {
+				return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
+			}
+			return nil
+		}},
+	}
+}
+
 // Rollback is an [Upgrade] to an earlier version. It is a kind of its own because many systems don't allow it.
 type Rollback struct {
 	Nodes   []sim.NodeID `json:"nodes" doc:"the nodes, in the order of their turns"`
@@ -36,6 +78,23 @@ type Rollback struct {
 	Every   Duration     `json:"every" doc:"time from one node's turn to the next" range:"1ms..24h"`
 	Grace   Duration     `json:"grace" doc:"time from SIGTERM to SIGKILL; less than every" range:"1ns..24h"`
 	Down    Duration     `json:"down,omitempty" doc:"least time until the start; less than every" range:"0s..24h"`
+}
+
+func (Rollback) row() row {
+	return row{
+		id:        faultkind.Rollback,
+		family:    Machines,
+		summary:   "servers are stopped in turn, and started in an earlier version",
+		standsFor: "deployment that is undone",
+		effects:   []faultkind.ID{faultkind.Upgrade, faultkind.Stop},
+		part:      faultkind.Stop,
+		generator: generator{needs: hasVersions, make: func(d *draw) Fault {
+			if nodes := d.shape.having(1); len(nodes) > 0 {
+				return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))
+			}
+			return nil
+		}},
+	}
 }
 
 func (f Stop) String() string {

@@ -8,16 +8,6 @@ import (
 	"seedbed.example/sim"
 )
 
-var stops = generator{kind: faultkind.Stop, max: 2, needs: hasVersions, make: func(d *draw) Fault {
-	programs := d.shape.having(0)
-	longest := []time.Duration{time.Second, 50 * time.Millisecond, 30 * time.Second}[d.N(3)]
-	f := Stop{programs[d.N(uint64(len(programs)))], Duration(d.between(time.Millisecond, longest))}
-	if d.allowed.avoidsKills() {
-		f.Grace = fullGrace // a short one is a kill
-	}
-	return f
-}}
-
 // avoidsKills reports whether grace periods are as long as they can be.
 func (a *Allowance) avoidsKills() bool {
 	return a.Excludes(faultkind.Kill) || a.Excludes(faultkind.Crash) && !a.requests(faultkind.Kill)
@@ -25,25 +15,6 @@ func (a *Allowance) avoidsKills() bool {
 
 // fullGrace is the grace period of a stop that is not meant to become a kill. It is the default of Kubernetes.
 const fullGrace = Duration(30 * time.Second)
-
-var upgrades = generator{kind: faultkind.Upgrade, needs: hasVersions, series: (*draw).deployment, make: func(d *draw) Fault {
-	if nodes := d.shape.having(1); len(nodes) > 0 {
-		return d.wave(d.shuffled(nodes), 1, d.pace(d.shape.Span, len(nodes)))
-	}
-	return nil
-}}
-
-// deployGenerators draw the faults that only servers with versions have. In a plan, rollbacks come from [draw.deployment].
-var deployGenerators = []generator{
-	stops,
-	upgrades,
-	{kind: faultkind.Rollback, needs: hasVersions, make: func(d *draw) Fault {
-		if nodes := d.shape.having(1); len(nodes) > 0 {
-			return Rollback(d.wave(d.shuffled(nodes), 0, d.pace(d.shape.Span, len(nodes))))
-		}
-		return nil
-	}},
-}
 
 // having returns the nodes that have a version.
 func (s Shape) having(version int) (nodes []sim.NodeID) {

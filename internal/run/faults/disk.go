@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -18,11 +20,42 @@ type DiskSlow struct {
 	By   Duration   `json:"by" doc:"maximum extra time for a write or sync" range:"1ns..1h"`
 }
 
+func (DiskSlow) row() row {
+	return row{
+		id:        faultkind.DiskSlow,
+		family:    Disks,
+		summary:   "slow writes and syncs",
+		standsFor: "failing or busy disk",
+		generator: generator{max: 2, make: func(d *draw) Fault {
+			return DiskSlow{d.node(), Duration(d.between(time.Millisecond, 50*time.Millisecond))}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault { return DiskSlow{Node: node, By: hour} },
+	}
+}
+
 // SyncFailure makes syncs fail. The data of a failed sync does not survive a
 // crash, even if a later sync succeeds, unless its page is written again.
 type SyncFailure struct {
 	Node sim.NodeID  `json:"node" doc:"the node with the bad disk"`
 	Rate choice.Rate `json:"rate" doc:"share of syncs that fail"`
+}
+
+func (SyncFailure) row() row {
+	return row{
+		id:        faultkind.SyncFailure,
+		family:    Disks,
+		summary:   "failed syncs: their data is not durable, even after a later sync succeeds",
+		standsFor: "fsync error that drops dirty pages",
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 2, make: func(d *draw) Fault { return SyncFailure{d.node(), d.upTo(20 * choice.Percent)} }},
+		aim: &aim{
+			verb: "fail", lingers: true,
+			before: []opkind.ID{opkind.Sync},
+			fault:  func(f Place) Fault { return SyncFailure{f.Node, choice.Always} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return SyncFailure{Node: node, Rate: choice.Always} },
+	}
 }
 
 // SyncIgnored makes syncs report success though they make nothing durable. A later
@@ -33,10 +66,38 @@ type SyncIgnored struct {
 	Rate choice.Rate `json:"rate" doc:"share of syncs that are ignored"`
 }
 
+func (SyncIgnored) row() row {
+	return row{
+		id:        faultkind.SyncIgnored,
+		family:    Disks,
+		summary:   "ignored syncs: they report success, but make nothing durable",
+		standsFor: "disk or hypervisor that ignores flushes",
+		drawnBy:   "only plans that a test writes",
+	}
+}
+
 // DiskFull makes all writes fail that need a block, or extend a file of a node: see [storage.Conditions].
 // [DiskLimit] fills a disk gradually.
 type DiskFull struct {
 	Node sim.NodeID `json:"node" doc:"the node with the full disk"`
+}
+
+func (DiskFull) row() row {
+	return row{
+		id:        faultkind.DiskFull,
+		family:    Disks,
+		summary:   "full disk: writes that extend a file fail",
+		standsFor: "log that is never rotated",
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 1, make: func(d *draw) Fault { return DiskFull{d.node()} }},
+		aim: &aim{
+			verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
+			before: []opkind.ID{opkind.Create, opkind.Write, opkind.Truncate},
+			fault:  func(f Place) Fault { return DiskFull{f.Node} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return DiskFull{Node: node} },
+	}
 }
 
 // DiskLimit leaves a disk only some more space than it uses when the fault begins. What is removed or truncated is free
@@ -47,12 +108,61 @@ type DiskLimit struct {
 	Free int64      `json:"free,omitempty" doc:"how many are left when the fault begins" range:"0..1099511627776"`
 }
 
+func (DiskLimit) row() row {
+	return row{
+		id:        faultkind.DiskLimit,
+		family:    Disks,
+		summary:   "a disk fills up: only some bytes or inodes are left, and writes may be short",
+		standsFor: "another program that fills the volume, millions of small files",
+		effects:   []faultkind.ID{faultkind.DiskFull},
+		relative:  faultkind.DiskFull,
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 1, make: func(d *draw) Fault {
+			if d.N(3) == 2 {
+				return DiskLimit{d.node(), "inodes", int64(d.N(4))}
+			}
+			return DiskLimit{d.node(), "bytes", 4096 * int64(d.N(1<<d.N(9)))}
+		}},
+		aim: &aim{
+			verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
+			before: []opkind.ID{opkind.Create, opkind.Write},
+			fault: func(f Place) Fault {
+				if f.op() == opkind.Create {
+					return DiskLimit{f.Node, "inodes", 0}
+				}
+				if f.Strike { // it is aimed at a write that reaches into the next block
+					return DiskLimit{f.Node, "bytes", 0}
+				}
+				return DiskLimit{f.Node, "bytes", simdisk.BlockSize} // so that a large write is short
+			},
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return DiskLimit{Node: node, Unit: "bytes"} },
+	}
+}
+
 // BitRot permanently flips a bit in sectors that a node reads.
 type BitRot struct {
 	Node sim.NodeID  `json:"node" doc:"the node with the bad disk"`
 	Rate choice.Rate `json:"rate" doc:"share of sectors read"`
 
 	LastWrite bool `json:"lastWrite,omitempty" doc:"whether only the write that was synced last in each file rots, at this share of its reads"`
+}
+
+func (BitRot) row() row {
+	return row{
+		id:          faultkind.BitRot,
+		family:      Disks,
+		summary:     "bit rot: sectors with a flipped bit",
+		standsFor:   "decaying medium",
+		takesDown:   true,
+		lingers:     true,
+		damagesData: true,
+		generator: generator{
+			max:  1,
+			make: damaging(func(d *draw) Fault { return BitRot{Node: d.badDisk, Rate: d.upTo(choice.Percent)} }),
+		},
+	}
 }
 
 // Unreadable makes sectors that a node reads unreadable until they are written
@@ -62,11 +172,41 @@ type Unreadable struct {
 	Rate choice.Rate `json:"rate" doc:"share of sectors read"`
 }
 
+func (Unreadable) row() row {
+	return row{
+		id:          faultkind.Unreadable,
+		family:      Disks,
+		summary:     "unreadable sectors, until they are written again",
+		standsFor:   "latent sector error",
+		takesDown:   true,
+		lingers:     true,
+		damagesData: true,
+		generator: generator{max: 1, make: damaging(func(d *draw) Fault {
+			return Unreadable{d.badDisk, d.upTo(choice.Percent)}
+		})},
+	}
+}
+
 // Misdirect makes synced writes put one of their sectors in the place of
 // another sector of the file. The node sees this after its next crash.
 type Misdirect struct {
 	Node sim.NodeID  `json:"node" doc:"the node with the bad disk"`
 	Rate choice.Rate `json:"rate" doc:"share of synced writes"`
+}
+
+func (Misdirect) row() row {
+	return row{
+		id:          faultkind.Misdirect,
+		family:      Disks,
+		summary:     "misdirected writes: a sector overwrites another one, visible after a crash",
+		standsFor:   "firmware bug",
+		takesDown:   true,
+		lingers:     true,
+		damagesData: true,
+		generator: generator{max: 1, make: damaging(func(d *draw) Fault {
+			return Misdirect{d.badDisk, d.upTo(5 * choice.Percent)}
+		})},
+	}
 }
 
 // PowerLoss lets some of the data that was not synced survive crashes, on all
@@ -81,6 +221,19 @@ type PowerLoss struct {
 	Lose    choice.Rate `json:"lose,omitempty" doc:"share of unsynced writes, file creations, renames and removals that are lost"`
 	Tear    choice.Rate `json:"tear,omitempty" doc:"share of unsynced writes that are torn: only some sectors are written"`
 	Reorder bool        `json:"reorder,omitempty" doc:"whether writes after a lost or torn one may survive"`
+}
+
+func (PowerLoss) row() row {
+	return row{
+		id:        faultkind.PowerLoss,
+		family:    Disks,
+		summary:   "crashes lose only some of the unsynced writes, and may tear or reorder them",
+		standsFor: "power failure while the disk writes its cache",
+		generator: generator{each: wholeCluster, make: func(d *draw) Fault {
+			return PowerLoss{Lose: d.upTo(choice.Always), Tear: d.upTo(choice.Always / 2), Reorder: d.N(2) == 1}
+		}},
+		worst: func(sim.NodeID, Shape) Fault { return PowerLoss{Lose: choice.Always} },
+	}
 }
 
 func (f DiskSlow) String() string {
@@ -175,16 +328,10 @@ func (f PowerLoss) inject(in *Injector) func() {
 
 // DamagedDisk returns the node on whose disk a fault damages synced data, or 0.
 func DamagedDisk(f Fault) sim.NodeID {
-	switch f := f.(type) {
-	case BitRot:
-		return f.Node
-	case Unreadable:
-		return f.Node
-	case Misdirect:
-		return f.Node
-	default:
+	if !kindOfFault(f).damagesData {
 		return 0
 	}
+	return victimsOf(f)[0]
 }
 
 func (f PowerLoss) check(Shape) error {
@@ -192,4 +339,14 @@ func (f PowerLoss) check(Shape) error {
 		return fmt.Errorf("lose and tear: both are missing or 0%%: want one of them more than 0%%")
 	}
 	return nil
+}
+
+// damaging makes no fault if the cluster needs the disks of all nodes.
+func damaging(make func(d *draw) Fault) func(d *draw) Fault {
+	return func(d *draw) Fault {
+		if !d.shape.mayLoseDisk(d.badDisk) {
+			return nil
+		}
+		return make(d)
+	}
 }

@@ -46,7 +46,7 @@ func (in *Injector) hit(entry int, now time.Duration) {
 
 // prepare does what a fault needs before the machines boot.
 func (in *Injector) prepare(f Fault) {
-	if f, ok := f.(interface{ prepare(*Injector) }); ok {
+	if f, ok := f.(preparer); ok {
 		f.prepare(in)
 	}
 }
@@ -168,22 +168,11 @@ func (in *Injector) watch(entry int, heal func()) func() {
 
 // selection returns the types and the senders that a fault selects, if it is a fault of messages. None stands for all.
 func selection(f Fault) (kinds []string, from []int, selects bool) {
-	switch f := f.(type) {
-	case Mute:
-		kinds, from = f.Kinds, []int{int(f.Node)}
-	case Loss:
-		kinds = f.Kinds
-	case Duplicate:
-		kinds = f.Kinds
-	case Corrupt:
-		kinds = f.Kinds
-	case Reorder:
-		kinds = f.Kinds
-	case Delay:
-		kinds = f.Kinds
-	default:
+	own, ok := f.(selector)
+	if !ok {
 		return nil, nil, false
 	}
+	kinds, from = own.selection()
 	return kinds, from, true
 }
 

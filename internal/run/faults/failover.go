@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/sim"
 )
@@ -15,6 +16,19 @@ import (
 type Failover struct {
 	Node sim.NodeID `json:"node" doc:"the database"`
 	Old  string     `json:"old" doc:"what becomes of the old primary" range:"readonly|silent"`
+}
+
+func (Failover) row() row {
+	return row{
+		id:        faultkind.Failover,
+		family:    Databases,
+		summary:   "a standby replaces the primary, and the name moves to it when the fault ends",
+		standsFor: "maintenance of a managed database, loss of a zone",
+		onRequest: true,
+		takesDown: true,
+		notesHits: true,
+		generator: generator{needs: hasDatabases, make: (*draw).failover, series: (*draw).failovers},
+	}
 }
 
 func (f Failover) String() string {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/opkind"
 	"seedbed.example/internal/core/simnet"
 	"seedbed.example/internal/plugin/watch"
@@ -18,6 +19,19 @@ type Hold struct {
 	From sim.NodeID `json:"from" doc:"the sender"`
 	To   sim.NodeID `json:"to" doc:"the receiver"`
 	Late Duration   `json:"late,omitempty" doc:"how long after the end of the fault the messages arrive" range:"1ns..876000h"`
+}
+
+func (Hold) row() row {
+	return row{
+		id:        faultkind.Hold,
+		family:    Links,
+		summary:   "the messages on a link are held back, and arrive after later ones",
+		standsFor: "stalled connection that its sender replaces",
+		drawnBy:   "a reaction",
+		effects:   []faultkind.ID{faultkind.Delay, faultkind.Clog, faultkind.Reorder},
+		ofSearch:  true,
+		needsEnd:  true,
+	}
 }
 
 func (f Hold) String() string {

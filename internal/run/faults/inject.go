@@ -122,8 +122,7 @@ func (in *Injector) schedule(i int) {
 			w.KillAt(e.At, node)
 		}
 	}
-	kind := KindOf(e.Fault)
-	if kind == faultkind.Pause || kind == faultkind.ClientPause || e.At > w.Now() { // only a node that has booted can be paused
+	if kindOfFault(e.Fault).afterBoot || e.At > w.Now() {
 		w.At(e.At, func() { in.begin(i) })
 	} else {
 		in.begin(i)

@@ -215,7 +215,7 @@ const (
 	fromTheStart        // the fault must begin at 0
 )
 
-// effects has an entry for each kind of fault.
+// effects has an entry for each kind of fault. The fault lasts from 1s to 2s in a cluster of four probes.
 var effects = map[string]effect{
 	"partition": {
 		fault: faults.Partition{Groups: [][]sim.NodeID{{1, 2}, {3, 4}}}, off: faults.Partition{Groups: [][]sim.NodeID{{1, 2, 3, 4}}},
@@ -430,7 +430,7 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 		t.Run(kind.ID, func(t *testing.T) {
 			effect, ok := effects[kind.ID]
 			if !ok {
-				t.Fatal("effects has no entry for this kind")
+				t.Fatal("add an entry for this kind to effects, which says how the probes observe its faults")
 			}
 			if got := faults.KindOf(effect.fault); string(got) != kind.ID {
 				t.Fatalf("effects has a %s for this kind", got)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -17,6 +18,29 @@ type ReadError struct {
 	Once bool        `json:"once,omitempty" doc:"whether the fault ends with the first read that fails"`
 }
 
+func (ReadError) row() row {
+	return row{
+		id:        faultkind.ReadError,
+		family:    Disks,
+		summary:   "reads fail with an I/O error, but the data is unharmed",
+		standsFor: "network volume that is briefly unreachable",
+		relative:  faultkind.Unreadable,
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 2, brief: true, make: func(d *draw) Fault {
+			f := ReadError{Node: d.node()}
+			f.Rate, f.Once = d.failures()
+			return f
+		}},
+		aim: &aim{
+			verb:   "fail",
+			before: []opkind.ID{opkind.Read},
+			fault:  func(f Place) Fault { return ReadError{Node: f.Node, Rate: choice.Always} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return ReadError{Node: node, Rate: choice.Always} },
+	}
+}
+
 // WriteError makes writes to files fail with EIO, or [storage.ErrIO]. Unlike with [SyncFailure], a call that fails has
 // no effect, so it can be repeated.
 type WriteError struct {
@@ -24,6 +48,34 @@ type WriteError struct {
 	Rate     choice.Rate `json:"rate" doc:"share of writes that fail"`
 	Metadata bool        `json:"metadata,omitempty" doc:"whether creations, truncations, renames and removals fail too"`
 	Once     bool        `json:"once,omitempty" doc:"whether the fault ends with the first call that fails"`
+}
+
+func (WriteError) row() row {
+	return row{
+		id:        faultkind.WriteError,
+		family:    Disks,
+		summary:   "writes fail with an I/O error, and have no effect",
+		standsFor: "network volume that is briefly unreachable",
+		relative:  faultkind.DiskFull,
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 2, brief: true, make: func(d *draw) Fault {
+			f := WriteError{Node: d.node()}
+			f.Rate, f.Once = d.failures()
+			f.Metadata = d.N(2) == 1
+			return f
+		}},
+		aim: &aim{
+			verb: "fail", lingers: true,
+			before: append([]opkind.ID{opkind.Write}, metadata...),
+			fault: func(f Place) Fault {
+				return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.op() != opkind.Write}
+			},
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault {
+			return WriteError{Node: node, Rate: choice.Always, Metadata: true}
+		},
+	}
 }
 
 func (f ReadError) String() string { return describeFailures("reads", f.Node, f.Rate, f.Once) }

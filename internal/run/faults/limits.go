@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
@@ -54,52 +53,19 @@ func (p Plan) checkLimits(e Entry, s Shape) error {
 
 // within returns the entry with the limits that it must keep by itself, since they depend on the run.
 func (e Entry) within(s Shape) Entry {
-	switch f := e.Fault.(type) {
-	case React:
-		if s.MaxDown > 0 && (f.MaxDown == 0 || f.MaxDown > s.MaxDown) {
-			f.MaxDown = s.MaxDown
-		}
-		if s.MaxDelay >= time.Millisecond && f.injects(faultkind.Delay) {
-			f.Lasts = min(f.Lasts, Duration(s.MaxDelay))
-		}
-		if s.MaxDelay > 0 && f.holdsUp() {
-			f.Timeout = 0
-		}
-		e.Fault = f
-	case Delay:
-		if s.MaxDelay > 0 {
-			f.By = min(f.By, Duration(s.MaxDelay))
-			e.Fault = f
-		}
+	if f, ok := e.Fault.(selfLimiter); ok {
+		e.Fault = f.within(s)
 	}
 	return e
 }
 
-// holdsUp reports whether the strikes keep messages waiting in a way that the network does not cut short.
-func (f React) holdsUp() bool { return f.Then == ThenClientPause || f.injects(faultkind.Stall) }
-
 // checkWithin checks those limits, and [Shape.MaxDelay] for the faults that the network does not cut short.
 func (e Entry) checkWithin(s Shape) error {
-	var delay time.Duration
-	switch f := e.Fault.(type) {
-	case React:
-		if s.MaxDown > 0 && (f.MaxDown == 0 || f.MaxDown > s.MaxDown) {
-			return fmt.Errorf("maxDown: %d: want 1 to %d (MaxDown)", f.MaxDown, s.MaxDown)
-		}
-		if f.holdsUp() {
-			delay = time.Duration(f.Lasts)
-		}
-		if f.holdsUp() && f.Timeout > 0 { // its lengths may grow
-			delay = sim.MaxTime
-		}
-	case ClientPause, Stall:
-		delay = cmp.Or(e.For, sim.MaxTime)
-	case Place:
-		if f.then() == faultkind.Stall {
-			delay = time.Duration(f.Lasts)
-		}
+	if f, ok := e.Fault.(React); ok && f.exceedsMaxDown(s) {
+		return fmt.Errorf("maxDown: %d: want 1 to %d (MaxDown)", f.MaxDown, s.MaxDown)
 	}
-	if s.MaxDelay > 0 && delay > s.MaxDelay {
+	f, delays := e.Fault.(delayer)
+	if delays && s.MaxDelay > 0 && f.longestDelay(cmp.Or(e.For, sim.MaxTime)) > s.MaxDelay {
 		return fmt.Errorf("it may keep messages waiting for longer than %v (MaxDelay): want a shorter fault", s.MaxDelay)
 	}
 	return nil
@@ -138,7 +104,7 @@ func (e Entry) active(at time.Duration) bool {
 	if stop, ok := e.Fault.(Stop); ok {
 		lasts = max(lasts, time.Duration(stop.Grace))
 	}
-	return e.For == 0 || at <= e.At+lasts || traitsByFault(e.Fault).lingers
+	return e.For == 0 || at <= e.At+lasts || kindOfFault(e.Fault).lingers
 }
 
 // down returns the servers that may be down, paused or partitioned from the others.
@@ -157,34 +123,13 @@ func (p Plan) down(at time.Duration, servers int) []sim.NodeID {
 // down returns the servers that the fault may take down, pause or partition from the others.
 // Without them, all others are up and reach each other.
 func (e Entry) down(servers int) []sim.NodeID {
-	switch f := e.Fault.(type) {
-	case Place:
-		if a := f.aim(); a != nil {
-			return Entry{Fault: a.fault(f)}.down(servers)
-		}
-		return nil
-	case Outage:
-		return e.withPlainOutage().down(servers)
-	case Partition:
-		return slices.Concat(largestFirst(f.withAllNodes(servers).Groups...)[1:]...)
-	case Bridge:
-		return largestFirst(f.Left, f.Right)[1]
-	case OneWay:
-		return largestFirst(f.From, f.To)[1]
-	case Ring:
-		return f.Nodes[min(2, len(f.Nodes)):]
+	if f, ok := e.Fault.(separator); ok {
+		return f.down(servers)
 	}
-	t := traitsByFault(e.Fault)
-	if !t.takesDown {
+	if !kindOfFault(e.Fault).takesDown {
 		return nil
 	}
-	return t.victimsOf(e.Fault)
-}
-
-func largestFirst(groups ...[]sim.NodeID) [][]sim.NodeID {
-	groups = slices.Clone(groups)
-	sorted.StableFunc(groups, func(a, b []sim.NodeID) int { return len(b) - len(a) })
-	return groups
+	return victimsOf(e.Fault)
 }
 
 // clockError returns by how much faults that are active at a time may change the speed of a
@@ -207,25 +152,16 @@ func (p Plan) clockError(node sim.NodeID, at, span time.Duration) (drift int, of
 
 // clockError returns the node whose clocks the fault changes, and by how much until span.
 func (e Entry) clockError(span time.Duration) (node sim.NodeID, drift int, offset time.Duration) {
+	f, ok := e.Fault.(clockChanger)
+	if !ok {
+		return 0, 0, 0
+	}
 	length := max(span-e.At, 0)
 	if e.For > 0 {
 		length = min(length, e.For)
 	}
-	switch f := e.Fault.(type) {
-	case ClockJump:
-		return f.Node, 0, time.Duration(f.By).Abs()
-	case ClockStep:
-		return f.Node, 0, time.Duration(f.By).Abs()
-	case ClockOffset:
-		return f.Node, 0, time.Duration(f.By).Abs()
-	case ClockFreeze:
-		return f.Node, 0, length
-	case ClockDrift:
-		drift := max(f.PPM, -f.PPM)
-		return f.Node, drift, length / 1_000_000 * time.Duration(drift)
-	default:
-		return 0, 0, 0
-	}
+	drift, offset = f.clockError(length)
+	return victimsOf(e.Fault)[0], drift, offset
 }
 
 // ClockSpread returns by how much the wall clocks of any two nodes, or of one at two times, may disagree about the age of

@@ -119,10 +119,9 @@ func rollingStyle(d *choice.Stream, a *Allowance) Profile {
 
 // crashStyle is for bugs in what is stored, and in recovery.
 func crashStyle(d *choice.Stream, a *Allowance) Profile {
-	points := slices.IndexFunc(crashGenerators, func(g generator) bool { return g.kind == faultkind.Point })
-	p := inTurns(d, a.shape, crashInTurn, killInTurn, crashGenerators[points], powerLoss)
+	p := inTurns(d, a.shape, crashInTurn, killInTurn, kindWithID(faultkind.Point).generator, powerLoss)
 	if d.N(2) == 1 {
-		p.generators = slices.Concat(p.generators, diskGenerators, recoveryGenerators(false))
+		p.generators = slices.Concat(p.generators, diskGenerators, recoveryGenerators)
 	}
 	return p
 }
@@ -169,7 +168,7 @@ func machineStyle(d *choice.Stream, a *Allowance) Profile {
 // fitting returns a generator for each kind that the shape allows, and that needs no other kind.
 func fitting(a *Allowance) (all []generator) {
 	for _, g := range allGenerators {
-		again := slices.ContainsFunc(all, func(other generator) bool { return other.kind == g.kind })
+		again := hasGenerator(all, g.kind)
 		if !again && g.fits(a) && g.kind != faultkind.PowerLoss && g.kind != faultkind.Rollback {
 			all = append(all, g)
 		}

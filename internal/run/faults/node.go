@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/core/opkind"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -17,10 +18,48 @@ type Crash struct {
 	Nodes []sim.NodeID `json:"nodes" doc:"nodes that crash at the same moment"`
 }
 
+func (Crash) row() row {
+	return row{
+		id:        faultkind.Crash,
+		family:    Machines,
+		summary:   "nodes crash, lose what they have not synced, and restart when the fault ends",
+		standsFor: "power failure, kernel panic",
+		takesDown: true,
+		generator: generator{max: 6, make: func(d *draw) Fault { return Crash{d.victims()} }},
+		aim: &aim{
+			verb: "crash", lasts: 100 * time.Millisecond,
+			before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
+			after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Read, opkind.Receive, opkind.Answer}),
+			fault:  func(f Place) Fault { return Crash{[]sim.NodeID{f.Node}} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Crash{Nodes: []sim.NodeID{node}} },
+	}
+}
+
 // Kill ends the processes of nodes at the same moment, with [sim.World.Kill]. They restart when the fault ends, and
 // find all that they have written. A later [Crash] can still lose what they have not synced.
 type Kill struct {
 	Nodes []sim.NodeID `json:"nodes" doc:"nodes whose processes are killed at the same moment"`
+}
+
+func (Kill) row() row {
+	return row{
+		id:        faultkind.Kill,
+		family:    Machines,
+		summary:   "processes are killed, and restart when the fault ends; the page cache survives",
+		standsFor: "kill -9, out-of-memory killer",
+		effects:   []faultkind.ID{faultkind.Crash},
+		relative:  faultkind.Crash,
+		takesDown: true,
+		generator: generator{max: 4, make: func(d *draw) Fault { return Kill{d.victims()} }},
+		aim: &aim{
+			verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
+			before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
+			after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Answer}),
+			fault:  func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Kill{Nodes: []sim.NodeID{node}} },
+	}
 }
 
 // CrashLoop crashes a node again and again.
@@ -30,10 +69,53 @@ type CrashLoop struct {
 	Down Duration   `json:"down" doc:"time from each crash to the restart" range:"1ms..876000h"`
 }
 
+func (CrashLoop) row() row {
+	return row{
+		id:        faultkind.CrashLoop,
+		family:    Machines,
+		summary:   "a node crashes repeatedly",
+		standsFor: "failing power supply, kernel panic at boot",
+		effects:   []faultkind.ID{faultkind.Crash},
+		part:      faultkind.Crash,
+		takesDown: true,
+		generator: generator{max: 1, make: func(d *draw) Fault {
+			up := []time.Duration{20, 200, 1000}[d.N(3)] * time.Millisecond
+			return CrashLoop{
+				Node: d.node(),
+				Up:   Duration(d.between(time.Millisecond, up)),
+				Down: Duration(d.between(time.Millisecond, 200*time.Millisecond)),
+			}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault {
+			return CrashLoop{Node: node, Up: Duration(time.Millisecond), Down: century}
+		},
+	}
+}
+
 // Pause pauses a node. Its messages and timers wait until the fault ends. The kernel of a machine goes on: see
 // [sim.World.Pause].
 type Pause struct {
 	Node sim.NodeID `json:"node" doc:"the paused node"`
+}
+
+func (Pause) row() row {
+	return row{
+		id:        faultkind.Pause,
+		family:    Machines,
+		summary:   "a node pauses while messages wait for it",
+		standsFor: "long garbage collection, suspended VM",
+		takesDown: true,
+		harmless:  true,
+		afterBoot: true,
+		generator: generator{max: 3, make: func(d *draw) Fault { return Pause{d.node()} }},
+		aim: &aim{
+			verb: "pause", lasts: 2 * time.Second,
+			before: []opkind.ID{opkind.Point},
+			after:  outputs,
+			fault:  func(f Place) Fault { return Pause{f.Node} },
+		},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Pause{Node: node} },
+	}
 }
 
 // Slow makes a node take extra time for each event. The extra times of several
@@ -43,11 +125,39 @@ type Slow struct {
 	PerEvent Duration   `json:"perEvent" doc:"extra time for each event" range:"1ns..1h"`
 }
 
+func (Slow) row() row {
+	return row{
+		id:        faultkind.Slow,
+		family:    Machines,
+		summary:   "a node takes extra time for each event",
+		standsFor: "overloaded or throttled CPU",
+		harmless:  true,
+		generator: generator{max: 1, make: func(d *draw) Fault {
+			return Slow{d.node(), Duration(10 * time.Microsecond * time.Duration(1+d.N(200)))}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Slow{Node: node, PerEvent: hour} },
+	}
+}
+
 // Buggify makes [sim.Env.Buggify] return true in all nodes, at this rate, for
 // one name, and likewise Offer of package buggify. The rates of several faults are added.
 type Buggify struct {
 	Name string      `json:"name" doc:"name given to Env.Buggify or buggify.Offer"`
 	Rate choice.Rate `json:"rate" doc:"share of calls that return true"`
+}
+
+func (Buggify) row() row {
+	return row{
+		id:        faultkind.Buggify,
+		family:    Machines,
+		summary:   "code takes the rare paths or faults that it offers with Env.Buggify or buggify.Offer",
+		standsFor: "small batch, early timer",
+		harmless:  true,
+		generator: generator{each: eachAlternative, make: func(d *draw) Fault {
+			return Buggify{d.shape.Alternatives[d.index], d.upTo(50 * choice.Percent)}
+		}},
+		worst: func(_ sim.NodeID, s Shape) Fault { return Buggify{Name: s.Alternatives[0], Rate: choice.Always} },
+	}
 }
 
 func (f Crash) String() string { return "crash " + nodes(f.Nodes) }

@@ -15,6 +15,17 @@ type Outage struct {
 	Events int          `json:"events,omitempty" doc:"how many events the time after the span may cost before the outage is cut short; any if it is missing" range:"1..1000000000"`
 }
 
+func (Outage) row() row {
+	return row{
+		id:        faultkind.Outage,
+		family:    Machines,
+		summary:   "a server is down, cut off or failing for minutes, beyond the end of the span",
+		standsFor: "maintenance of a database, incident at a provider",
+		drawnBy:   "the runner",
+		ofSearch:  true,
+	}
+}
+
 // plain returns the fault that does the same within the span.
 func (f Outage) plain() Fault {
 	switch f.Then {
@@ -38,6 +49,8 @@ func (f Outage) String() string { return f.plain().String() + ", even beyond the
 func (f Outage) check(s Shape) error { return Entry{Fault: f.plain()}.check(s) }
 
 func (f Outage) inject(in *Injector) func() { return f.plain().inject(in) }
+
+func (f Outage) down(servers int) []sim.NodeID { return Entry{Fault: f.plain()}.down(servers) }
 
 // simpler has no lower number of events, so that the length of a shrunk entry is that of the outage.
 func (f Outage) simpler() []Fault {

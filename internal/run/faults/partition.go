@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/sim"
 )
 
@@ -18,15 +19,75 @@ type Partition struct {
 	Clients []string       `json:"clients,omitempty" doc:"the clients that reach only the first group, such as \"client 1\"; the other clients then reach all but that group"`
 }
 
+func (Partition) row() row {
+	return row{
+		id:        faultkind.Partition,
+		family:    Links,
+		summary:   "network partition: groups of nodes that cannot reach each other",
+		standsFor: "failed switch, cut link between data centers",
+		effects:   []faultkind.ID{faultkind.Loss},
+		generator: generator{max: 3, make: func(d *draw) Fault {
+			if d.shape.Nodes < 2 {
+				return nil
+			}
+			a, b := d.split(0)
+			return Partition{Groups: [][]sim.NodeID{a, b}}
+		}},
+		worst: func(sim.NodeID, Shape) Fault { return Partition{Groups: [][]sim.NodeID{{1}, {2}, {3}}} },
+	}
+}
+
 // Isolate cuts off one node from all others, in both directions.
 type Isolate struct {
 	Node sim.NodeID `json:"node" doc:"the isolated node"`
+}
+
+func (Isolate) row() row {
+	return row{
+		id:        faultkind.Isolate,
+		family:    Links,
+		summary:   "one node is partitioned from all others",
+		standsFor: "unplugged cable, rebooting switch port",
+		effects:   []faultkind.ID{faultkind.Partition, faultkind.Loss},
+		takesDown: true,
+		generator: generator{max: 3, make: func(d *draw) Fault {
+			if d.shape.Nodes < 2 {
+				return nil
+			}
+			return Isolate{d.node()}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault { return Isolate{Node: node} },
+	}
 }
 
 // OneWay drops all messages from From to To. The other direction works.
 type OneWay struct {
 	From []sim.NodeID `json:"from" doc:"senders whose messages are lost"`
 	To   []sim.NodeID `json:"to" doc:"receivers that do not get them"`
+}
+
+func (OneWay) row() row {
+	return row{
+		id:        faultkind.OneWay,
+		family:    Links,
+		summary:   "asymmetric partition: messages pass in one direction only",
+		standsFor: "bad optic, wrong firewall rule",
+		effects:   []faultkind.ID{faultkind.Partition, faultkind.Loss},
+		generator: generator{max: 3, make: func(d *draw) Fault {
+			if d.shape.Nodes < 2 {
+				return nil
+			}
+			node := d.node()
+			if others := d.others(node); d.N(2) == 0 {
+				return OneWay{From: []sim.NodeID{node}, To: others}
+			} else {
+				return OneWay{From: others, To: []sim.NodeID{node}}
+			}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault {
+			return OneWay{From: []sim.NodeID{node}, To: []sim.NodeID{1, 2, 3}}
+		},
+	}
 }
 
 // Bridge separates Left from Right. Node reaches both.
@@ -36,9 +97,48 @@ type Bridge struct {
 	Node  sim.NodeID   `json:"node" doc:"the node that reaches both sides"`
 }
 
+func (Bridge) row() row {
+	return row{
+		id:        faultkind.Bridge,
+		family:    Links,
+		summary:   "partial partition: one node still reaches both sides",
+		standsFor: "failed route between two networks",
+		effects:   []faultkind.ID{faultkind.Partition, faultkind.Loss},
+		generator: generator{max: 1, make: func(d *draw) Fault {
+			if d.shape.Nodes < 3 {
+				return nil
+			}
+			node := d.node()
+			left, right := d.split(node)
+			return Bridge{left, right, node}
+		}},
+		worst: func(node sim.NodeID, _ Shape) Fault {
+			next := node%3 + 1
+			return Bridge{Left: []sim.NodeID{node}, Right: []sim.NodeID{next}, Node: next%3 + 1}
+		},
+	}
+}
+
 // Ring lets each node reach only its two neighbors in a ring.
 type Ring struct {
 	Nodes []sim.NodeID `json:"nodes" doc:"at least 3 nodes, in the order of the ring"`
+}
+
+func (Ring) row() row {
+	return row{
+		id:        faultkind.Ring,
+		family:    Links,
+		summary:   "partial partition: each node reaches only its two neighbors",
+		standsFor: "several failed links in a fabric",
+		effects:   []faultkind.ID{faultkind.Partition, faultkind.Loss},
+		generator: generator{max: 1, make: func(d *draw) Fault {
+			if d.shape.Nodes < 4 {
+				return nil
+			}
+			return Ring{d.others(0)}
+		}},
+		worst: func(sim.NodeID, Shape) Fault { return Ring{Nodes: []sim.NodeID{1, 2, 3}} },
+	}
 }
 
 func (f Partition) String() string {
@@ -224,4 +324,18 @@ func (f Ring) check(Shape) error {
 		return fmt.Errorf("nodes: %d nodes: want at least 3", len(f.Nodes))
 	}
 	return nil
+}
+
+func (f Partition) down(servers int) []sim.NodeID {
+	return slices.Concat(largestFirst(f.withAllNodes(servers).Groups...)[1:]...)
+}
+
+func (f Bridge) down(int) []sim.NodeID { return largestFirst(f.Left, f.Right)[1] }
+func (f OneWay) down(int) []sim.NodeID { return largestFirst(f.From, f.To)[1] }
+func (f Ring) down(int) []sim.NodeID   { return f.Nodes[min(2, len(f.Nodes)):] }
+
+func largestFirst(groups ...[]sim.NodeID) [][]sim.NodeID {
+	groups = slices.Clone(groups)
+	sorted.StableFunc(groups, func(a, b []sim.NodeID) int { return len(b) - len(a) })
+	return groups
 }

@@ -11,11 +11,9 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/opkind"
-	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 )
 
 // Place aims a fault of another kind at one operation of a node: the Times-th one of its sort in a place of the code,
@@ -45,13 +43,31 @@ type Place struct {
 	Waits Duration   `json:"waits,omitempty" doc:"for how long the fault phase goes on after the span, at most, until the fault has struck" range:"1ms..24h"`
 }
 
+func (Place) row() row {
+	return row{
+		id:        faultkind.Place,
+		family:    Machines,
+		summary:   "a fault of another kind, aimed at one operation of a node, as a sweep does",
+		standsFor: "any of them at the worst moment",
+		drawnBy:   "the profile restart, sweeps and reactions",
+		lingers:   true,
+		generator: generator{needs: hasSystemCalls, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
+		worst: func(node sim.NodeID, _ Shape) Fault {
+			return Place{
+				Node: node, Operation: string(opkind.Message), Times: 1,
+				Then: string(faultkind.Pause), Lasts: hour,
+			}
+		},
+	}
+}
+
 // Operation and Then are strings because users set them.
 func (f *Place) op() opkind.ID      { return opkind.ID(f.Operation) }
 func (f *Place) then() faultkind.ID { return faultkind.ID(f.Then) }
 
-// An aim says how a kind of fault is aimed at an operation. With its line in aims, a kind takes part in sweeps.
+// An aim says how a kind of fault is aimed at an operation.
 type aim struct {
-	kind          faultkind.ID
+	kind          faultkind.ID // the table sets it
 	verb          string
 	before, after []opkind.ID   // the operations at which it makes a difference
 	lasts         time.Duration // in a sweep; 0 if it ends with the operation
@@ -68,52 +84,25 @@ var (
 	letters   = []opkind.ID{opkind.Message, opkind.Incoming, opkind.Datagram}
 )
 
-var aims = []aim{
-	{kind: faultkind.Crash, verb: "crash", lasts: 100 * time.Millisecond,
-		before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
-		after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Read, opkind.Receive, opkind.Answer}),
-		fault:  func(f Place) Fault { return Crash{[]sim.NodeID{f.Node}} }},
-	{kind: faultkind.Kill, verb: "kill", lasts: 100 * time.Millisecond, lingers: true,
-		before: slices.Concat(changes, outputs, []opkind.ID{opkind.Point}),
-		after:  slices.Concat(changes, outputs, []opkind.ID{opkind.Answer}),
-		fault:  func(f Place) Fault { return Kill{[]sim.NodeID{f.Node}} }},
-	{kind: faultkind.Stop, verb: "stop", lasts: 100 * time.Millisecond, after: []opkind.ID{opkind.Answer},
-		fault: func(f Place) Fault { return Stop{f.Node, fullGrace} }},
-	{kind: faultkind.Pause, verb: "pause", lasts: 2 * time.Second, before: []opkind.ID{opkind.Point}, after: outputs,
-		fault: func(f Place) Fault { return Pause{f.Node} }},
-	{kind: faultkind.SyncFailure, verb: "fail", lingers: true, before: []opkind.ID{opkind.Sync},
-		fault: func(f Place) Fault { return SyncFailure{f.Node, choice.Always} }},
-	{kind: faultkind.WriteError, verb: "fail", lingers: true,
-		before: append([]opkind.ID{opkind.Write}, metadata...),
-		fault: func(f Place) Fault {
-			return WriteError{Node: f.Node, Rate: choice.Always, Metadata: f.op() != opkind.Write}
-		}},
-	{kind: faultkind.ReadError, verb: "fail", before: []opkind.ID{opkind.Read},
-		fault: func(f Place) Fault { return ReadError{Node: f.Node, Rate: choice.Always} }},
-	{kind: faultkind.DiskFull, verb: "fill the disk of", lasts: 100 * time.Millisecond, lingers: true,
-		before: []opkind.ID{opkind.Create, opkind.Write, opkind.Truncate},
-		fault:  func(f Place) Fault { return DiskFull{f.Node} }},
-	{kind: faultkind.DiskLimit, verb: "limit the disk of", lasts: 100 * time.Millisecond, lingers: true,
-		before: []opkind.ID{opkind.Create, opkind.Write},
-		fault: func(f Place) Fault {
-			if f.op() == opkind.Create {
-				return DiskLimit{f.Node, "inodes", 0}
-			}
-			if f.Strike { // it is aimed at a write that reaches into the next block
-				return DiskLimit{f.Node, "bytes", 0}
-			}
-			return DiskLimit{f.Node, "bytes", simdisk.BlockSize} // so that a large write is short
-		}},
-	{kind: faultkind.Reset, verb: "reset the connection of", before: connected,
-		fault: func(f Place) Fault { return f.reset() }},
-	{kind: faultkind.Stall, verb: "stall a connection of", lasts: 2 * time.Second, before: connected,
-		fault: func(f Place) Fault { return Stall(f.reset()) }},
-	{kind: faultkind.Loss, verb: "drop", before: letters,
-		fault: func(Place) Fault { return Loss{Rate: choice.Always} }},
-	{kind: faultkind.Duplicate, verb: "duplicate", before: letters,
-		fault: func(Place) Fault { return Duplicate{Rate: choice.Always} }},
-	{kind: faultkind.Delay, verb: "delay", before: letters,
-		fault: func(Place) Fault { return Delay{Rate: choice.Always, By: Duration(time.Second)} }},
+// aims has those of all rows, in the order in which a sweep tries them.
+var aims []aim
+
+// collectAims returns the value of aims. The kinds that it does not name come last.
+func collectAims() (all []aim) {
+	order := []faultkind.ID{
+		faultkind.Crash, faultkind.Kill, faultkind.Stop, faultkind.Pause,
+		faultkind.SyncFailure, faultkind.WriteError, faultkind.ReadError, faultkind.DiskFull, faultkind.DiskLimit,
+		faultkind.Reset, faultkind.Stall, faultkind.Loss, faultkind.Duplicate, faultkind.Delay,
+	}
+	for i := range kinds {
+		if kinds[i].aim != nil && !slices.Contains(order, kinds[i].id) {
+			order = append(order, kinds[i].id)
+		}
+	}
+	for _, id := range order {
+		all = append(all, *kindWithID(id).aim)
+	}
+	return all
 }
 
 // reset selects the message of the operation.
@@ -125,12 +114,7 @@ func (f Place) reset() Reset {
 }
 
 // aim returns nil if the kind cannot be aimed.
-func (f Place) aim() *aim {
-	if i := slices.IndexFunc(aims, func(a aim) bool { return a.kind == f.then() }); i >= 0 {
-		return &aims[i]
-	}
-	return nil
-}
+func (f Place) aim() *aim { return kindWithID(f.then()).aim }
 
 // target names the operation: "1st write in wal.Append".
 func (f Place) target() string {
@@ -310,4 +294,24 @@ func (f Place) check(Shape) error {
 		return fmt.Errorf("lasts and after: %s affects only the operation: want neither", f.Then)
 	}
 	return nil
+}
+
+func (f Place) down(servers int) []sim.NodeID {
+	a := f.aim()
+	if a == nil {
+		return nil
+	}
+	return Entry{Fault: a.fault(f)}.down(servers)
+}
+
+func (f Place) longestDelay(time.Duration) time.Duration {
+	a := f.aim()
+	if a == nil {
+		return 0
+	}
+	aimed, delays := a.fault(f).(delayer)
+	if !delays {
+		return 0
+	}
+	return aimed.longestDelay(time.Duration(f.Lasts))
 }

@@ -31,6 +31,8 @@ type Fault interface {
 	String() string
 	// inject makes the fault happen and returns a function that ends it.
 	inject(in *Injector) (heal func())
+	// row describes its kind, whatever its fields are.
+	row() row
 }
 
 // String returns the entry as a line of a schedule, such as
@@ -68,8 +70,6 @@ func (p Plan) Check(s Shape) error {
 
 func (e Entry) check(s Shape) error {
 	kind, ok := FindKind(KindOf(e.Fault))
-	_, clog := e.Fault.(Clog)
-	_, hold := e.Fault.(Hold)
 	_, offset := e.Fault.(ClockOffset)
 	switch {
 	case !ok:
@@ -80,7 +80,7 @@ func (e Entry) check(s Shape) error {
 		return fmt.Errorf("for: %v: want 0s to %s", e.For, short(sim.MaxTime))
 	case s.Span > 0 && e.At >= s.Span:
 		return fmt.Errorf("at: %v: want less than %v, when the faults end", e.At, s.Span)
-	case (clog || hold) && e.For == 0: // held messages would never arrive
+	case kind.needsEnd && e.For == 0:
 		return fmt.Errorf("for: missing or 0s: want more than 0s, at most %s", short(sim.MaxTime))
 	case offset && e.At > 0:
 		return fmt.Errorf("at: %v: want 0s, when the node boots; use clockjump for later times", e.At)

@@ -68,8 +68,12 @@ func TestZeroDrawsEmptyPlans(t *testing.T) {
 func TestSwarmDrawsAllKinds(t *testing.T) {
 	swarm, _ := faults.FindProfile("swarm")
 	shape := shape
-	shape.APIs, shape.Actions, shape.With = []sim.NodeID{1}, []string{"backup"}, []string{"clockstep"}
-	shape.With = append(shape.With, "newaddress", "nxdomain", "blackhole", "failover", "clientcrash")
+	shape.APIs, shape.Actions = []sim.NodeID{1}, []string{"backup"}
+	for _, kind := range faults.Kinds() {
+		if faults.IsOnRequest(kind) {
+			shape.With = append(shape.With, kind.ID)
+		}
+	}
 	shape.Clients = []string{"client 1"}
 	drawn := make(map[string]int)
 	for seed := range choice.Seed(200) {
@@ -78,14 +82,7 @@ func TestSwarmDrawsAllKinds(t *testing.T) {
 		}
 	}
 	for _, kind := range faults.Kinds() {
-		if kind.ID == "outage" || kind.ID == "longvalues" { // package scenarios draws them
-			continue
-		}
-		if kind.ID == "react" || kind.ID == "clientpause" || kind.ID == "clientcut" || kind.ID == "steady" ||
-			kind.ID == "hold" || kind.ID == "cue" || kind.ID == "refuse" { // with names, only the mix has them
-			continue
-		}
-		if drawn[kind.ID] == 0 && kind.ID != "syncignored" && kind.ID != "place" && kind.ID != "slowstart" {
+		if drawn[kind.ID] == 0 && faults.DrawnBy(kind) == "" {
 			t.Errorf("%s was never drawn in 200 plans", kind.ID)
 		}
 	}

@@ -30,6 +30,37 @@ type Point struct {
 	Lasts  Duration     `json:"lasts" doc:"for how long" range:"1ns..876000h"`
 }
 
+func (Point) row() row {
+	return row{
+		id:        faultkind.Point,
+		family:    Machines,
+		summary:   "nodes crash, pause or are killed at a point of the protocol instead of a point in time",
+		standsFor: "crash at the worst moment",
+		takesDown: true,
+		lingers:   true,
+		generator: generator{max: 4, make: func(d *draw) Fault {
+			f := Point{Node: d.node(), Times: int(1 + d.N(4)*d.N(4)), Then: string(pointActions[d.N(2)])}
+			switch messages := len(d.shape.Kinds); {
+			case messages+len(d.shape.Points) == 0:
+				return nil
+			case len(d.shape.Points) == 0 || messages > 0 && d.N(2) == 0:
+				f.Sends = d.messageKind()
+			default:
+				f.Passes = d.shape.Points[d.N(uint64(len(d.shape.Points)))]
+			}
+			f.Nodes = d.victimsWith(f.Node)
+			f.Lasts = Duration(d.between(time.Millisecond, []time.Duration{50, 500}[d.N(2)]*time.Millisecond))
+			return f
+		}},
+		worst: func(node sim.NodeID, s Shape) Fault {
+			return Point{
+				Node: node, Times: 1, Sends: s.Kinds[0],
+				Then: string(faultkind.Pause), Nodes: []sim.NodeID{1, 2, 3}, Lasts: century,
+			}
+		},
+	}
+}
+
 // Then is a string because users set it.
 func (f Point) then() faultkind.ID { return faultkind.ID(f.Then) }
 

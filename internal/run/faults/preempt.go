@@ -18,6 +18,21 @@ type Preempt struct {
 	By    Duration     `json:"by" doc:"the longest pause; the shortest is a sixteenth of it" range:"1ms..1h"`
 }
 
+func (Preempt) row() row {
+	return row{
+		id:        faultkind.Preempt,
+		family:    Machines,
+		summary:   "single goroutines of a machine pause for long, at call sites that are rarely passed",
+		standsFor: "page fault on a busy disk, thread that gets no CPU",
+		effects:   []faultkind.ID{faultkind.Pause},
+		relative:  faultkind.Pause,
+		takesDown: true,
+		harmless:  true,
+		notesHits: true,
+		generator: generator{needs: hasThreads, series: (*draw).preemptions, make: (*draw).preempt},
+	}
+}
+
 func (f Preempt) String() string {
 	return fmt.Sprintf("pause goroutines of %s at rare call sites for up to %v", nodes(f.Nodes), f.By)
 }
@@ -39,8 +54,6 @@ func (f Preempt) inject(in *Injector) func() {
 		})
 	})
 }
-
-var preemptions = generator{kind: faultkind.Preempt, needs: hasThreads, series: (*draw).preemptions, make: (*draw).preempt}
 
 // preempt draws the fault for as many nodes as may be paused.
 func (d *draw) preempt() Fault {

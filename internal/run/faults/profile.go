@@ -84,8 +84,8 @@ type Shape struct {
 	// "crash", unless With has those. But a list that leaves at most 16 kinds, as one from [KindsExcept] does, keeps them all.
 	// The name "baddisk" stands for "bitrot", "misdirect", "unreadable", "syncignored" and "syncfailure".
 	Without []string
-	// With requests kinds that are otherwise not drawn. Those are "clientcrash", "clockstep" and the kinds that only the
-	// profile "cloud" has, which each profile with faults then has too. It also keeps a kind that Without would remove along
+	// With requests kinds that are otherwise not drawn, such as "clientcrash", "clockstep" and the kinds that only the
+	// profile "cloud" has. Each profile with faults then has them too. It also keeps a kind that Without would remove along
 	// with another: "kill" with "crash", "writeerror" and "disklimit" with "diskfull", "readerror" with "unreadable", "reset"
 	// and "lookup" with "loss", "stall" with "clog", and "preempt" and "slowstart" with "pause".
 	With []string
@@ -104,15 +104,15 @@ type Shape struct {
 	MaxDelay  time.Duration // the longest delay, stall of a connection or pause of a client; 0 is no limit
 }
 
-// A generator draws entries of one kind.
+// A generator draws entries of one kind. Most need only max and make.
 type generator struct {
 	kind   faultkind.ID
-	max    uint64 // maximum number of entries with a random time
+	max    uint64 // the most entries that a plan has, each at a random time and of a random length; a fast tempo multiplies it
 	weight int    // how likely it is to make the faults that take turns: see [Profile.turns]
 	// each lists what may have an entry for the whole run instead: one name per
 	// possible entry. It is nil for faults with a random time.
 	each func(s Shape) []string
-	make func(d *draw) Fault // nil if the shape does not allow the fault
+	make func(d *draw) Fault // draws the fields of a fault; it returns nil if the shape does not allow one
 	// series draws entries that depend on each other, instead of make.
 	series func(d *draw) Plan
 	// needs, unless it is nil, reports whether the servers can have the fault. If they can't, the generator makes no choice,
@@ -123,35 +123,34 @@ type generator struct {
 	brief     bool // its entries last for a moment
 }
 
-// Values of generator.each.
-var (
-	wholeCluster = func(Shape) []string { return []string{"all"} }
-	eachNode     = func(s Shape) (nodes []string) {
-		for n := range s.Nodes {
-			nodes = append(nodes, "node "+strconv.Itoa(n+1))
-		}
-		return nodes
+// These are the values of [generator.each].
+func wholeCluster(Shape) []string      { return []string{"all"} }
+func eachAlternative(s Shape) []string { return s.Alternatives }
+
+func eachNode(s Shape) (nodes []string) {
+	for n := range s.Nodes {
+		nodes = append(nodes, "node "+strconv.Itoa(n+1))
 	}
-	eachAlternative = func(s Shape) []string { return s.Alternatives }
-)
+	return nodes
+}
 
 // Profiles returns all profiles.
 func Profiles() []Profile { return slices.Clone(profiles) }
 
-var profiles = newProfiles()
+var profiles []Profile // see init
 
 func newProfiles() []Profile {
 	return []Profile{
 		{ID: ProfileCalm, Summary: "no faults"},
 		{ID: ProfileNetwork, Summary: "partitions of all kinds; lost, duplicate, corrupt, reordered and delayed messages; bad latency and bandwidth; " +
 			"the faults of the profile connection, and those of outside APIs",
-			generators: slices.Concat(networkGenerators, connectionGenerators(false), []generator{apiFailures})},
+			generators: slices.Concat(networkGenerators, connectionGenerators, []generator{apiFailures})},
 		{ID: ProfileCrash, Summary: "crashes and crash loops, with unsynced writes lost or torn; paused and slow nodes; " +
 			"kills, and stopped programs",
-			generators: slices.Concat(crashGenerators, []generator{stops}, recoveryGenerators(false)[:1])},
+			generators: slices.Concat(crashGenerators, []generator{stops, kills})},
 		{ID: ProfileDisk, Summary: "slow and full disks, failed syncs, bit rot, unreadable sectors, misdirected writes; crashes, with unsynced writes lost or torn; " +
 			"kills, and reads and writes that fail",
-			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators(false))},
+			generators: slices.Concat(diskGenerators, crashGenerators[:3], recoveryGenerators)},
 		{ID: ProfileClock, Summary: "clock jumps, offsets, drift and frozen clocks; paused nodes and goroutines",
 			generators: slices.Concat(clockGenerators, []generator{pauses, preemptions})},
 		{ID: ProfileRolling, Summary: "nodes are cut off, paused or crashed in turn; in some runs, most messages of one type are lost", generators: rollingGenerators},
@@ -161,18 +160,18 @@ func newProfiles() []Profile {
 			generators: deployGenerators},
 		{ID: ProfileRecovery, Summary: "kills, reads and writes that fail, and disks that fill up; " +
 			"slow disks; crashes, with unsynced writes lost or torn",
-			generators: slices.Concat(recoveryGenerators(true), crashGenerators[:3], diskGenerators[:1])},
+			generators: slices.Concat(requested(recoveryGenerators), crashGenerators[:3], diskGenerators[:1])},
 		{ID: ProfileConnection, Summary: "single connections that are reset or stall; failing name lookups",
-			generators: connectionGenerators(true)},
+			generators: requested(connectionGenerators)},
 		{ID: ProfileDatabase, Summary: "connections lost at a commit, slow statements, too many connections and restarts " +
 			"of a database; connections that are reset or stall, and failing name lookups",
-			generators: slices.Concat(databaseGenerators, connectionGenerators(false))},
+			generators: slices.Concat(databaseGenerators, connectionGenerators)},
 		{ID: ProfileRestart, Summary: "stops, kills and crashes just after an answer to a client, and starts that take time; " +
 			"without machines, as crash",
 			generators: restartGenerators},
 		{ID: ProfileClockStep, Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
 			"crashes and graceful stops",
-			generators: []generator{clockSteps(true), crashGenerators[0], stops}},
+			generators: append(requested(generatorsOf(ClockStep{})), generatorOf(Crash{}), stops)},
 		{ID: ProfileCloud, Summary: "servers restart with new addresses, and have no name while they are down; " +
 			"single connections die without a reset; without machines, as crash",
 			generators: cloudProfile},
@@ -226,9 +225,6 @@ func (p Profile) Draw(source choice.Source, shape Shape) Plan {
 	return a.Limit(plan).withoutLeaps()
 }
 
-// A requestable is a kind of fault that each profile with faults draws if [Shape.With] has it.
-type requestable interface{ generator() generator }
-
 // withRequested returns the profile with the kinds that the shape adds to any profile with faults.
 func (a *Allowance) withRequested() Profile {
 	p := a.profile
@@ -239,10 +235,10 @@ func (a *Allowance) withRequested() Profile {
 		p.generators = append(slices.Clip(p.generators), actions)
 	}
 	for i := 0; i < len(kinds) && len(a.shape.With) > 0; i++ {
-		sample, ok := kinds[i].sample.(requestable)
-		has := func(g generator) bool { return g.kind == kinds[i].id }
-		if ok && a.permits(kinds[i].id) && !slices.ContainsFunc(p.generators, has) {
-			p.generators = append(slices.Clip(p.generators), sample.generator())
+		k := &kinds[i]
+		isMissing := k.onRequest && a.permits(k.id) && !hasGenerator(p.generators, k.id)
+		if isMissing && !hasGenerator(cloudGenerators, k.id) { // withCloud adds those, with the restarts that they need
+			p.generators = append(slices.Clip(p.generators), k.generator)
 		}
 	}
 	return p.withCloud(a)
@@ -273,7 +269,7 @@ func (g *generator) entry(d *draw) Entry {
 	if g.brief {
 		e.For = d.moment()
 	}
-	if _, clog := e.Fault.(Clog); clog && e.For == 0 {
+	if e.For == 0 && kindOfFault(e.Fault).needsEnd {
 		e.For = d.shape.Span - e.At
 	}
 	// Only what is read can rot. Code with a kernel reads its files seldom, and gets too few runs for faults that meet no read.

@@ -74,6 +74,17 @@ type React struct {
 	Clients []string       `json:"clients,omitempty" doc:"the clients that the reaction clientcrash may crash"`
 }
 
+func (React) row() row {
+	return row{
+		id:        faultkind.React,
+		family:    Machines,
+		summary:   "faults of other kinds, which strike when a node does something rare",
+		standsFor: "any of them at the worst moments",
+		drawnBy:   "the styles of the mix",
+		ofSearch:  true,
+	}
+}
+
 // String implements [Fault].
 func (f React) String() string {
 	what := string(f.Then)
@@ -130,6 +141,37 @@ func (f React) check(Shape) error {
 func (f React) injects(kind faultkind.ID) bool {
 	r := findReaction(f.Then)
 	return r != nil && slices.Contains(r.kinds, kind)
+}
+
+func (f React) exceedsMaxDown(s Shape) bool {
+	return s.MaxDown > 0 && (f.MaxDown == 0 || f.MaxDown > s.MaxDown)
+}
+
+func (f React) within(s Shape) Fault {
+	if f.exceedsMaxDown(s) {
+		f.MaxDown = s.MaxDown
+	}
+	if s.MaxDelay >= time.Millisecond && f.injects(faultkind.Delay) {
+		f.Lasts = min(f.Lasts, Duration(s.MaxDelay))
+	}
+	if s.MaxDelay > 0 && f.holdsUp() {
+		f.Timeout = 0
+	}
+	return f
+}
+
+// holdsUp reports whether the strikes keep messages waiting in a way that the network does not cut short.
+func (f React) holdsUp() bool { return f.Then == ThenClientPause || f.injects(faultkind.Stall) }
+
+func (f React) longestDelay(time.Duration) time.Duration {
+	switch {
+	case !f.holdsUp():
+		return 0
+	case f.Timeout > 0: // its lengths may grow
+		return sim.MaxTime
+	default:
+		return time.Duration(f.Lasts)
+	}
 }
 
 func (f React) prepare(in *Injector) {

@@ -22,7 +22,8 @@ func (a *Allowance) withDeafLeader(plan Plan, source choice.Source) Plan {
 		return plan
 	}
 	// The partition of [bareCore] would silence the leader too.
-	plan = slices.DeleteFunc(plan, func(e Entry) bool { return KindOf(e.Fault) == faultkind.Partition && e.At == s.Span-time.Millisecond })
+	isBareCore := func(e Entry) bool { return KindOf(e.Fault) == faultkind.Partition && e.At == s.Span-time.Millisecond }
+	plan = slices.DeleteFunc(plan, isBareCore)
 	f := d.reactToAll(ThenDeafen, OnAll)
 	f.Lately, f.Lasts = d.partOfSpan(16), d.partOfSpan(8)
 	plan = append(plan, Entry{At: round(s.Span-s.Span/8, time.Millisecond), Fault: f}.within(s))

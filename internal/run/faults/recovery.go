@@ -8,31 +8,6 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// recoveryGenerators returns the generators of kills, and of disks that fail without losing data. If they are requested, each shape gets them as
-// if its With had them.
-func recoveryGenerators(requested bool) []generator {
-	return []generator{
-		{kind: faultkind.Kill, max: 4, requested: requested, make: func(d *draw) Fault { return Kill{d.victims()} }},
-		{kind: faultkind.WriteError, max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
-			f := WriteError{Node: d.node()}
-			f.Rate, f.Once = d.failures()
-			f.Metadata = d.N(2) == 1
-			return f
-		}},
-		{kind: faultkind.ReadError, max: 2, requested: requested, brief: true, make: func(d *draw) Fault {
-			f := ReadError{Node: d.node()}
-			f.Rate, f.Once = d.failures()
-			return f
-		}},
-		{kind: faultkind.DiskLimit, max: 1, requested: requested, make: func(d *draw) Fault {
-			if d.N(3) == 2 {
-				return DiskLimit{d.node(), "inodes", int64(d.N(4))}
-			}
-			return DiskLimit{d.node(), "bytes", 4096 * int64(d.N(1<<d.N(9)))}
-		}},
-	}
-}
-
 // failures draws which calls fail: mostly all for a moment, or a single one.
 func (d *draw) failures() (rate choice.Rate, once bool) {
 	switch d.N(4) {

@@ -11,6 +11,16 @@ import (
 // up. The refusal takes a round trip, and is lost like any message. Refuse takes no server down.
 type Refuse struct{}
 
+func (Refuse) row() row {
+	return row{
+		id:        faultkind.Refuse,
+		family:    Machines,
+		summary:   "calls to a server that is down are refused at once, instead of timing out",
+		standsFor: "process that has ended on a host that is up",
+		drawnBy:   "Allowance.Complete",
+	}
+}
+
 func (Refuse) String() string { return "refuse calls to servers that are down" }
 
 func (Refuse) inject(in *Injector) func() {

@@ -28,11 +28,11 @@ func harms(f Fault) []sim.NodeID {
 		}
 		return nil
 	}
-	t := traitsByFault(f)
-	if !t.harms {
+	k := kindOfFault(f)
+	if k.family == Links || k.harmless {
 		return nil
 	}
-	return t.victimsOf(f)
+	return victimsOf(f)
 }
 
 // checkReliable returns an error if the fault harms a node of [Shape.Reliable].

@@ -21,6 +21,26 @@ type SlowStart struct {
 	By   Duration    `json:"by" doc:"the longest delay; a start lasts four times as long" range:"1ms..1h"`
 }
 
+func (SlowStart) row() row {
+	return row{
+		id:        faultkind.SlowStart,
+		family:    Machines,
+		summary:   "the starts of a program take time, during which it may get requests and signals",
+		standsFor: "cold page cache, much data to load",
+		drawnBy:   "the profile restart",
+		relative:  faultkind.Pause,
+		takesDown: true,
+		notesHits: true,
+		generator: generator{needs: hasSystemCalls, each: eachNode, make: func(d *draw) Fault {
+			if slices.Contains(d.shape.Databases, d.self()) {
+				return nil
+			}
+			longest := min(max(d.shape.Span/40<<d.N(4), time.Millisecond), time.Hour)
+			return SlowStart{d.self(), choice.Always >> d.N(5), Duration(longest)}
+		}},
+	}
+}
+
 func (f SlowStart) String() string {
 	return fmt.Sprintf("slow down the starts of node %v: %v of its calls that open or bind take up to %v", f.Node, f.Rate, f.By)
 }
@@ -34,18 +54,7 @@ func (f SlowStart) inject(in *Injector) func() {
 
 // restartGenerators are those of the profile "restart". A fault at a random time rarely comes between an acknowledgement
 // and the write that should have preceded it, or within a start.
-var restartGenerators = []generator{
-	{kind: faultkind.Place, needs: hasSystemCalls, make: (*draw).afterAnswer, series: (*draw).afterAnswers},
-	{kind: faultkind.SlowStart, needs: hasSystemCalls, each: eachNode, make: func(d *draw) Fault {
-		if slices.Contains(d.shape.Databases, d.self()) {
-			return nil
-		}
-		longest := min(max(d.shape.Span/40<<d.N(4), time.Millisecond), time.Hour)
-		return SlowStart{d.self(), choice.Always >> d.N(5), Duration(longest)}
-	}},
-	stops,
-	powerLoss,
-}
+var restartGenerators = generatorsOf(Place{}, SlowStart{}, Stop{}, PowerLoss{})
 
 // afterAnswers draws entries without an end, since nobody knows when the next answer is sent.
 func (d *draw) afterAnswers() (plan Plan) {

@@ -54,14 +54,8 @@ func round(d, unit time.Duration) time.Duration { return d / unit * unit }
 // with one element less, but not empty; a rate of 0% or 100%; a lower number; a
 // rounder duration.
 func simplerFaults(f Fault) []Fault {
-	if partition, ok := f.(Partition); ok {
-		return partition.simpler()
-	}
-	if outage, ok := f.(Outage); ok {
-		return outage.simpler()
-	}
-	if step, ok := f.(ClockStep); ok {
-		return step.smallerSteps()
+	if own, ok := f.(simplifier); ok {
+		return own.simpler()
 	}
 	var all []Fault
 	prompt, waits := withoutWait(f)

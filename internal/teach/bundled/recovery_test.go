@@ -9,86 +9,39 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/teach/bundled"
-	"seedbed.example/network"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 )
 
-// worst returns the worst fault of each kind for one of three servers. Faults that damage
-// synced data are missing: no cluster survives them on all servers.
-func worst(node sim.NodeID, message, alternative string) map[string]faults.Fault {
-	const hour, century = faults.Duration(time.Hour), faults.Duration(876_000 * time.Hour)
-	all, messages := []sim.NodeID{1, 2, 3}, []string{message}
-	next := node%3 + 1
-	return map[string]faults.Fault{
-		"partition":   faults.Partition{Groups: [][]sim.NodeID{{1}, {2}, {3}}},
-		"isolate":     faults.Isolate{Node: node},
-		"oneway":      faults.OneWay{From: []sim.NodeID{node}, To: all},
-		"bridge":      faults.Bridge{Left: []sim.NodeID{node}, Right: []sim.NodeID{next}, Node: next%3 + 1},
-		"ring":        faults.Ring{Nodes: all},
-		"mute":        faults.Mute{Node: node, Kinds: messages},
-		"loss":        faults.Loss{Rate: choice.Always},
-		"duplicate":   faults.Duplicate{Rate: choice.Always},
-		"corrupt":     faults.Corrupt{Rate: choice.Always},
-		"reorder":     faults.Reorder{Rate: choice.Always},
-		"delay":       faults.Delay{Rate: choice.Always, By: hour},
-		"clog":        faults.Clog{From: node, To: next},
-		"reset":       faults.Reset{Node: node, When: "sends", Times: 1, Clients: true},
-		"stall":       faults.Stall{Node: node, When: "receives", Times: 1},
-		"bandwidth":   faults.Bandwidth{BytesPerSecond: 1},
-		"latency":     faults.Latency{Model: network.Constant(time.Hour)},
-		"ordered":     faults.Ordered{},
-		"crash":       faults.Crash{Nodes: []sim.NodeID{node}},
-		"kill":        faults.Kill{Nodes: []sim.NodeID{node}},
-		"readerror":   faults.ReadError{Node: node, Rate: choice.Always},
-		"writeerror":  faults.WriteError{Node: node, Rate: choice.Always, Metadata: true},
-		"disklimit":   faults.DiskLimit{Node: node, Unit: "bytes"},
-		"crashloop":   faults.CrashLoop{Node: node, Up: faults.Duration(time.Millisecond), Down: century},
-		"point":       faults.Point{Node: node, Times: 1, Sends: message, Then: "pause", Nodes: all, Lasts: century},
-		"place":       faults.Place{Node: node, Operation: "message", Times: 1, Then: "pause", Lasts: hour},
-		"pause":       faults.Pause{Node: node},
-		"slow":        faults.Slow{Node: node, PerEvent: hour},
-		"buggify":     faults.Buggify{Name: alternative, Rate: choice.Always},
-		"clockjump":   faults.ClockJump{Node: node, By: century},
-		"clockstep":   faults.ClockStep{Node: node, By: century / 10},
-		"clockoffset": faults.ClockOffset{Node: node, By: -century},
-		"clockdrift":  faults.ClockDrift{Node: node, PPM: -100_000},
-		"clockfreeze": faults.ClockFreeze{Node: node},
-		"diskslow":    faults.DiskSlow{Node: node, By: hour},
-		"syncfailure": faults.SyncFailure{Node: node, Rate: choice.Always},
-		"diskfull":    faults.DiskFull{Node: node},
-		"powerloss":   faults.PowerLoss{Lose: choice.Always},
-	}
+// names returns a shape with the names at which the worst faults are aimed.
+func names(message, alternative string) faults.Shape {
+	return faults.Shape{Kinds: []string{message}, Alternatives: []string{alternative}}
 }
 
-// lossy are the kinds of fault that lose messages or the memory of servers. All others only
-// delay what servers do.
-var lossy = []string{"partition", "isolate", "oneway", "bridge", "ring", "mute", "loss", "corrupt", "reset", "crash", "crashloop", "syncfailure", "diskfull",
-	"kill", "readerror", "writeerror", "disklimit"}
+// lossless excludes the kinds of fault that lose messages or the memory of servers. All others only delay what servers do.
+var lossless = faults.Profile{}.Allowance(faults.Shape{
+	Without: []string{"loss", "crash", "syncfailure", "diskfull", "readerror", "writeerror"},
+})
 
 // Three seconds after the faults have ended, on up to all servers, nothing is left of what
 // they did: all clients have finished.
 func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if slices.Contains([]string{"syncignored", "bitrot", "unreadable", "misdirect", "stop", "upgrade", "rollback",
-			"lookup", "preempt", "dbcommit", "dbslow", "dbfull", "dbrestart", "failover", "api", "slowstart", "action",
-			"outage", "longvalues", "steady", "hold", "cue", "react", "clientpause", "clientcut", "newaddress", "nxdomain", "blackhole",
-			"clientcrash", "refuse"},
-			kind.ID) {
-			continue // worst has none
+		if faults.Worst(kind, 1, names("any", "any")) == nil {
+			continue // package faults checks that each kind has one if it should
 		}
 		t.Run(kind.ID, func(t *testing.T) {
 			t.Parallel()
-			recovers(t, kind.ID, bundled.Raft(), "AppendEntries", "one entry a message")
-			recovers(t, kind.ID, bundled.Quorum(), "Get", "ask a bare quorum")
-			recovers(t, kind.ID, pings(100*time.Millisecond), "forwarded", "none")
-			if !slices.Contains(lossy, kind.ID) {
-				t.Log("these clients never retry; a kind of fault that loses messages belongs into the list lossy")
-				recovers(t, kind.ID, pings(sim.MaxTime), "forwarded", "none")
+			recovers(t, kind, bundled.Raft(), "AppendEntries", "one entry a message")
+			recovers(t, kind, bundled.Quorum(), "Get", "ask a bare quorum")
+			recovers(t, kind, pings(100*time.Millisecond), "forwarded", "none")
+			if !lossless.Excludes(faultkind.ID(kind.ID)) {
+				t.Log("these clients never retry; a kind of fault that loses messages needs loss among the effects in its row")
+				recovers(t, kind, pings(sim.MaxTime), "forwarded", "none")
 			}
 		})
 	}
@@ -96,7 +49,7 @@ func TestClustersRecoverFromTheWorstFaults(t *testing.T) {
 
 // recovers tests a scenario of three servers with a kind of fault on one, two and three of them,
 // for a moment, until fault injection stops, and for longer.
-func recovers(t *testing.T, kind string, s *runner.Scenario, message, alternative string) {
+func recovers(t *testing.T, kind faults.Kind, s *runner.Scenario, message, alternative string) {
 	config := runner.Config{Parameters: map[string]string{"bound": "10s"}}
 	if slices.ContainsFunc(s.Parameters, func(p runner.Parameter) bool { return p.ID == "nodes" }) {
 		config.Parameters["nodes"] = "3"
@@ -104,8 +57,8 @@ func recovers(t *testing.T, kind string, s *runner.Scenario, message, alternativ
 	for _, length := range []time.Duration{100 * time.Millisecond, 4 * time.Second, sim.MaxTime} {
 		config.Plan = nil
 		for node := range sim.NodeID(3) {
-			e := faults.Entry{At: time.Second, For: length, Fault: worst(node+1, message, alternative)[kind]}
-			if kind == "clockoffset" {
+			e := faults.Entry{At: time.Second, For: length, Fault: faults.Worst(kind, node+1, names(message, alternative))}
+			if kind.ID == "clockoffset" {
 				e.At = 0
 			}
 			config.Plan = append(config.Plan, e)
