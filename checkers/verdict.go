@@ -1,5 +1,7 @@
 package checkers
 
+import "seedbed.example/internal/base/checkname"
+
 // A Verdict is the result of a check.
 type Verdict string
 
@@ -35,7 +37,7 @@ func (v *Violation) SameKind(want *Violation) bool {
 
 // Guarded reports whether the violation is that of a changed message, whose culprit only a guarded run names: see
 // [seedbed.example/sim.Options.Guard].
-func (v *Violation) Guarded() bool { return v.Checker == "aliasing" }
+func (v *Violation) Guarded() bool { return checkname.Is(v.Checker, checkname.Aliasing) }
 
 // VerdictOf returns the verdict for a checker that always decides, violated if
 // it found anything, together with found.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/runner"
@@ -147,7 +148,7 @@ func (a *app) printMaelstromFailure(r *maelstromResult) {
 	} else {
 		a.printStory(r.shown)
 	}
-	if r.report.Failures[0].Violations[0].Checker == "data race" {
+	if checkname.Is(r.report.Failures[0].Violations[0].Checker, checkname.DataRace) {
 		fmt.Fprint(a.out, aboutDataRaces)
 	}
 	lines := []string{fmt.Sprintf("Seed %d failed first.", r.found.Seed)}

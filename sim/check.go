@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/history"
 )
@@ -63,14 +64,14 @@ type Violation struct {
 // Violate records a violation, which stops the run. Kind is the violated
 // property, if the checker checks several.
 func (w *World) Violate(checker, kind, format string, args ...any) {
-	w.engine().Violate(checker, kind, format, args...)
+	w.engine().Violate(checkname.Name(checker), kind, format, args...)
 }
 
 // ViolateAbout is like [World.Violate], with the name of what the violation is
 // about, such as a key. An explanation of the run includes the log messages and
 // operations that mention it.
 func (w *World) ViolateAbout(name, checker, kind, format string, args ...any) {
-	w.engine().ViolateAbout(name, checker, kind, format, args...)
+	w.engine().ViolateAbout(name, checkname.Name(checker), kind, format, args...)
 }
 
 // Violations returns the violations so far, in the order in which they were

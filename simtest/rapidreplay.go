@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/record"
@@ -63,7 +64,7 @@ func (s *rapidSearch) shrunk() *triage.Case {
 		how.Workers = 1     // rapid has never called the property concurrently
 
 		// All complaints of the property itself are of one kind, so only their texts tell them apart.
-		how.KeepSymptom = same.Violations[0].Checker == "property"
+		how.KeepSymptom = checkname.Is(same.Violations[0].Checker, checkname.Property)
 		shrinking := ctx
 		if deadline, ok := ctx.Deadline(); ok { // the other half of the time is for the trace and the neighbors
 			limited, stop := context.WithTimeout(ctx, time.Until(deadline)/2)

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -64,7 +65,7 @@ func (s *rapidSearch) passOnTestCalls(rt *rapid.T, r *runner.Result) {
 		first = r.Violations[0]
 	}
 	switch {
-	case first.Checker == "panic" && strings.HasSuffix(first.Kind, "rapid.(*T).skip"):
+	case checkname.Is(first.Checker, checkname.Panic) && strings.HasSuffix(first.Kind, "rapid.(*T).skip"):
 		rt.SkipNow()
 	case r.World.Trace() != nil: // rapid itself has failed t
 	case r.Verdict == checkers.Violated && !executor.IsExit(first): // it counts, whatever has followed it

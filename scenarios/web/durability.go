@@ -68,9 +68,9 @@ func (v *verifier) countLasting(r *record, until time.Duration) {
 		w.Examined.CountOne("", evidence.Gone, len(outlived) > 0) // an empty service would pass this, so it is no evidence alone
 		return
 	}
-	w.Examined.CountOne(durability, evidence.Kept, len(outlived) > 0)
+	w.Examined.CountOne(string(durability), evidence.Kept, len(outlived) > 0)
 	if slices.Contains(outlived, v.Survives) {
-		v.count(durability, evidence.Outlived(v.Survives))
+		v.count(string(durability), evidence.Outlived(v.Survives))
 	}
 	if r.refusal != nil {
 		v.count(refusal, evidence.Refused)

@@ -1,6 +1,10 @@
 package web
 
-import "cmp"
+import (
+	"cmp"
+
+	"seedbed.example/internal/base/checkname"
+)
 
 // When all checks have passed, most runs go on for [scenarios.Setup.Rest], and then look again. Minutes have passed by
 // then, in which a correct service may have written about its things in a log. So only entries that are alike count as copies.
@@ -51,9 +55,10 @@ func (v *verifier) lookAgainAtNewest() {
 
 // A finding is what is wrong with a thing at the second look. Its kind is "" if nothing is.
 type finding struct {
-	checker, kind string
-	premise       string
-	seen          sighting
+	checker checkname.Name
+	kind    string
+	premise string
+	seen    sighting
 }
 
 func (f *finding) asError() error {

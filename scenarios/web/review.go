@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
 )
@@ -46,12 +47,13 @@ func (b behavior) doubts(a *accusation) bool {
 
 // An accusation is a violation that has not been reviewed.
 type accusation struct {
-	checker, kind string
-	about         string  // see [sim.World.ViolateAbout]
-	thing         *record // on whose acknowledgement it rests, or nil
-	symptom       string  // a clause that does not mention faults
-	mayBeLate     bool    // a longer wait could refute it
-	mayRecover    bool    // more requests could
+	checker    checkname.Name
+	kind       string
+	about      string  // see [sim.World.ViolateAbout]
+	thing      *record // on whose acknowledgement it rests, or nil
+	symptom    string  // a clause that does not mention faults
+	mayBeLate  bool    // a longer wait could refute it
+	mayRecover bool    // more requests could
 }
 
 // accuse ends the run with a violation, and returns false.

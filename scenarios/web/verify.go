@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 )
 
@@ -133,12 +134,12 @@ func (v *verifier) reportUnavailable(err error) bool {
 	if v.hasRested {
 		when = "when it has come to rest"
 	}
-	a := accusation{checker: "liveness", kind: "unavailable", symptom: err.Error(), mayRecover: !failedToConnect(err)}
+	a := accusation{checker: checkname.Liveness, kind: "unavailable", symptom: err.Error(), mayRecover: !failedToConnect(err)}
 	return v.accuse(a, "the service does not serve %s, for %v: %v", when, v.patience, err)
 }
 
 // reportWrong reports what an inquiry has seen, although the premise says otherwise.
-func (v *verifier) reportWrong(checker, kind string, r *record, premise string, seen sighting) bool {
+func (v *verifier) reportWrong(checker checkname.Name, kind string, r *record, premise string, seen sighting) bool {
 	if r.Host != "" {
 		seen.text += " (on " + r.Host + ")"
 	}

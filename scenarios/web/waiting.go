@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"time"
+
+	"seedbed.example/internal/base/checkname"
 )
 
 // In a review, a check that fails goes on beyond the bound, to tell late from never. Virtual time costs as much as the
@@ -128,5 +130,5 @@ func (v *verifier) persistLonger(late lateness, began time.Duration, attempt fun
 func (v *verifier) reportLateness() {
 	symptom := fmt.Sprintf("the service is late: after a wait of %v, %v, but within %v it is right. "+
 		"See what it waits for, or raise Setup.Bound if it may take that long", v.patience, v.late.symptom, v.late.took)
-	v.accuse(accusation{checker: "liveness", kind: "late", about: v.late.about, symptom: symptom}, "%s", symptom)
+	v.accuse(accusation{checker: checkname.Liveness, kind: "late", about: v.late.about, symptom: symptom}, "%s", symptom)
 }

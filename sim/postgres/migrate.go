@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/clock"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/realcode/host"
 	"seedbed.example/internal/realcode/pgserver"
@@ -80,7 +81,7 @@ func (m *migration) runIn(w *host.Host) error {
 // panicked reports whether the program itself has ended the run, and not another server.
 func (m *migration) panicked() bool {
 	found := m.world.Violations()
-	return len(found) > 0 && found[0].Checker == "panic" && strings.HasPrefix(found[0].Message, m.world.Name(m.program)+" ")
+	return len(found) > 0 && checkname.Is(found[0].Checker, checkname.Panic) && strings.HasPrefix(found[0].Message, m.world.Name(m.program)+" ")
 }
 
 // run follows one start of the program.

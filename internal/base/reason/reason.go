@@ -16,7 +16,7 @@ type Kind string
 // The kinds of reasons for one run.
 const (
 	// Unsupported means that the tested code needs something that the simulation does not have. A sim.World can end
-	// early only by a violation, so it has one whose checker is this name.
+	// early only by a violation, so it has one of the checker with the same name.
 	Unsupported Kind = "unsupported"
 
 	Undecided     Kind = "undecided"      // a check could not decide

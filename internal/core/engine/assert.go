@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/sorted"
 )
 
@@ -24,7 +25,7 @@ type assertions struct {
 func (w *World) Always(property string, ok bool) {
 	w.CountAssertion(property)
 	if !ok {
-		w.violateProperty("always", property, "does not hold", nil)
+		w.violateProperty(checkname.Always, property, "does not hold", nil)
 	}
 }
 
@@ -33,7 +34,7 @@ func (w *World) Always(property string, ok bool) {
 func (w *World) Never(what string, bad bool) {
 	w.CountAssertion(what)
 	if bad {
-		w.violateProperty("never", what, "happened", nil)
+		w.violateProperty(checkname.Never, what, "happened", nil)
 	}
 }
 
@@ -60,7 +61,7 @@ func (w *World) End() bool {
 	}
 	for _, property := range sorted.Keys(w.assertions.eventually) {
 		if !w.assertions.eventually[property] {
-			w.violateProperty("eventually", property, "never held", nil)
+			w.violateProperty(checkname.Eventually, property, "never held", nil)
 		}
 	}
 	return len(w.violations) == 0
@@ -69,8 +70,8 @@ func (w *World) End() bool {
 // violateProperty reports a violated assertion of a, or of the test if a is nil.
 // The handler that made the assertion runs to its end and may repeat it: only
 // the first time counts.
-func (w *World) violateProperty(checker, property, how string, a *Actor) {
-	if slices.ContainsFunc(w.violations, func(v Violation) bool { return v.Checker == checker && v.Kind == property }) {
+func (w *World) violateProperty(checker checkname.Name, property, how string, a *Actor) {
+	if slices.ContainsFunc(w.violations, func(v Violation) bool { return checkname.Is(v.Checker, checker) && v.Kind == property }) {
 		return
 	}
 	where := ""
@@ -85,7 +86,7 @@ func (a *Actor) Always(property string, ok bool) {
 	a.Enter()
 	a.world.CountAssertion(property)
 	if !ok {
-		a.world.violateProperty("always", property, "does not hold", a)
+		a.world.violateProperty(checkname.Always, property, "does not hold", a)
 	}
 }
 
@@ -94,7 +95,7 @@ func (p *Process) Never(what string, bad bool) {
 	p.actor.Enter()
 	p.actor.world.CountAssertion(what)
 	if bad {
-		p.actor.world.violateProperty("never", what, "happened", p.actor)
+		p.actor.world.violateProperty(checkname.Never, what, "happened", p.actor)
 	}
 }
 

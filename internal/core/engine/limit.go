@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/callstack"
@@ -99,7 +100,7 @@ func (w *World) stopRunaway(r Runaway) {
 	if len(w.violations) == 0 {
 		w.limits.found = &r
 	}
-	w.Violate("event limit", "", "%s", r.Message)
+	w.Violate(checkname.EventLimit, "", "%s", r.Message)
 }
 
 // forgetRunaway frees what a runaway has piled up, since the results of several such runs are kept until the report.
@@ -281,7 +282,7 @@ func (w *World) countLate(a *Actor, t *Timer) {
 	}
 	message := fmt.Sprintf("%d events by virtual time %v without an end; most of the last were: %s", events, w.now, l.tally.most())
 	if events < DefaultEventLimit/lowering { // such a run is as cheap as any other
-		w.Violate("event limit", "", "%s", message)
+		w.Violate(checkname.EventLimit, "", "%s", message)
 		return
 	}
 	w.stopRunaway(Runaway{Onset: l.calm, Message: message, Long: true})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 )
 
@@ -91,7 +92,7 @@ func (w *World) ViolateByPanic(who *Actor, value any, frames string) {
 	if who != nil && who.Guest != nil {
 		printed = who.Guest.PrintedLast()
 	}
-	w.Violate("panic", callstack.PanicFunction(frames), "%s panicked: %s\n%s%s", name, callstack.PanicText(value), frames, printed)
+	w.Violate(checkname.Panic, callstack.PanicFunction(frames), "%s panicked: %s\n%s%s", name, callstack.PanicText(value), frames, printed)
 }
 
 // A Panic is one in a coroutine or a guest, with its stack.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 )
 
@@ -17,16 +18,16 @@ type Violation struct {
 }
 
 // Violate records a violation, which stops the run.
-func (w *World) Violate(checker, kind, format string, args ...any) {
+func (w *World) Violate(checker checkname.Name, kind, format string, args ...any) {
 	w.ViolateAbout("", checker, kind, format, args...)
 }
 
 // ViolateAbout is like [World.Violate], with the name of what the violation is about, such as a key.
-func (w *World) ViolateAbout(name, checker, kind, format string, args ...any) {
+func (w *World) ViolateAbout(name string, checker checkname.Name, kind, format string, args ...any) {
 	if w.assertions.muted {
 		return
 	}
-	v := Violation{Checker: checker, Kind: kind, About: name, Message: fmt.Sprintf(format, args...), At: w.now}
+	v := Violation{Checker: string(checker), Kind: kind, About: name, Message: fmt.Sprintf(format, args...), At: w.now}
 	w.Tell(Event{Kind: Violating, Value: &v})
 	w.violations = append(w.violations, v)
 	if w.trace != nil {
@@ -53,7 +54,7 @@ func (w *World) Muted() bool { return w.assertions.muted }
 func (w *World) CatchPanic(what string, f func()) {
 	defer func() {
 		if thrown := recover(); thrown != nil {
-			w.Violate("panic", "", "%s panicked: %v\n%s", what, thrown, callstack.OfHandler(callstack.Callers(0)))
+			w.Violate(checkname.Panic, "", "%s panicked: %v\n%s", what, thrown, callstack.OfHandler(callstack.Callers(0)))
 		}
 	}()
 	f()

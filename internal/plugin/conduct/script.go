@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
@@ -187,7 +188,7 @@ func (s *Script) cannot(format string, args ...any) {
 // fail ends the script with a violation, which names its line.
 func (s *Script) fail(what, details string) {
 	s.skipIfGuessing()
-	s.c.world.Violate("script", what, "%s: %s%s", callstack.OwnLine(callstack.Callers(0)), what, details)
+	s.c.world.Violate(checkname.Script, what, "%s: %s%s", callstack.OwnLine(callstack.Callers(0)), what, details)
 	panic(endOfScript{})
 }
 

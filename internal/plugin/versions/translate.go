@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 )
 
@@ -31,10 +31,10 @@ func (t *table) translate(p *engine.Packet) (m engine.Message, readable bool) {
 	m, err := transcode(p.Message, &writers[from], &readers[to])
 	switch {
 	case errors.Is(err, errNeedsCodec): // which says nothing about the code
-		t.Violate(string(reason.Unsupported), "needs a codec", "%s (version %d) sends %s to %s (version %d), and %v",
+		t.Violate(checkname.Unsupported, "needs a codec", "%s (version %d) sends %s to %s (version %d), and %v",
 			t.Name(p.From), from, p.Kind.Full, t.Name(p.To), to, err)
 	case err != nil:
-		t.Violate("versions", p.Kind.Name, "%s (version %d) can't read %s from %s (version %d): %v",
+		t.Violate(checkname.Versions, p.Kind.Name, "%s (version %d) can't read %s from %s (version %d): %v",
 			t.Name(p.To), to, p.Kind.Full, t.Name(p.From), from, err)
 	case m == nil:
 		t.Actor(p.To).Log("ignores that message, since version %d decodes it as nil", to)

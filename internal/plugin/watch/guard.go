@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/record"
@@ -206,7 +207,7 @@ func (g *guard) check(m *guarded) {
 	const rule = "Messages must not change once they are sent."
 	route := fmt.Sprintf("the %s that %s sent to %s", m.kind.Name, w.Name(m.from), w.Name(m.to))
 	if !g.thorough {
-		w.Violate("aliasing", "", "%s was changed after it was sent. %s", route, rule)
+		w.Violate(checkname.Aliasing, "", "%s was changed after it was sent. %s", route, rule)
 		return
 	}
 
@@ -222,6 +223,6 @@ func (g *guard) check(m *guarded) {
 	if text := record.Describe(m.message); text != m.sending.text {
 		difference = fmt.Sprintf("\nwhen it was sent: %s\nnow:              %s", m.sending.text, text)
 	}
-	w.Violate("aliasing", "", "%s at %v was changed after it was %s, by %s. %s%s\nIt was sent at\n%s",
+	w.Violate(checkname.Aliasing, "", "%s at %v was changed after it was %s, by %s. %s%s\nIt was sent at\n%s",
 		route, m.sending.at, since, handler, rule, difference, callstack.OfCaller(m.sending.stack))
 }

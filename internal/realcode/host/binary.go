@@ -3,6 +3,7 @@ package host
 import (
 	"fmt"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/versions"
 )
@@ -41,7 +42,7 @@ func (w *Host) ClientProgram(name string, c Command) engine.NodeID {
 	w.build(&c)
 	return w.Go(name, func(p *engine.Process) {
 		if err := w.Exec(p, c); err != nil {
-			w.Violate("exit code", c.program(), "%s has failed: %v", p.Actor().Name, err)
+			w.Violate(checkname.ExitCode, c.program(), "%s has failed: %v", p.Actor().Name, err)
 		}
 	})
 }

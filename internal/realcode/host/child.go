@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/realcode/child"
@@ -190,7 +191,7 @@ func (p *inChild) Died(d child.Death) {
 	case d.Outside:
 		p.host.cannotRun(fmt.Errorf("the process of %s has ended from outside of the simulation: %s", p.Name, d.Text))
 	case d.Race:
-		p.host.Violate("data race", callstack.PanicFunction(frames), "%s has a data race:\n%s", p.Name, d.Text)
+		p.host.Violate(checkname.DataRace, callstack.PanicFunction(frames), "%s has a data race:\n%s", p.Name, d.Text)
 	case p.mayPanic(d.Text, d.OfRuntime):
 		p.excusePanic(d.Text, frames)
 		return

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/realcode/crashloop"
 	"seedbed.example/sim/choice"
@@ -33,7 +34,7 @@ func (w *loopWatch) reportBrief() {
 	for _, p := range w.programs {
 		output := p.lives.Brief
 		if output != nil {
-			w.Violate("liveness", "a program ends at once", "%s has exited with status 0 as soon as it started.\n%v\n%s",
+			w.Violate(checkname.Liveness, "a program ends at once", "%s has exited with status 0 as soon as it started.\n%v\n%s",
 				p.Name, output, mayExitAdvice)
 			return
 		}
@@ -90,7 +91,7 @@ func (w *loopWatch) awaitStarts(heal func()) {
 				p.Name, r.Failures, (r.Last.At-healed).Round(time.Millisecond), r.Last.Reason, r.Last.Output))
 		}
 	}
-	w.Violate("liveness", "a program keeps exiting", "%s\n%s", strings.Join(reports, "\n"), mayExitAdvice)
+	w.Violate(checkname.Liveness, "a program keeps exiting", "%s\n%s", strings.Join(reports, "\n"), mayExitAdvice)
 }
 
 // noteExcused passes the programs on that may be in a crash loop, but were not judged because of a disk.

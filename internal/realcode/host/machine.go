@@ -8,7 +8,7 @@ import (
 	"time"
 	"unsafe"
 
-	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/versions"
@@ -163,22 +163,22 @@ func (w *Host) wakeMachines() {
 
 // doubt returns a violation, or why it proves nothing about the programs of machines.
 func (w *Host) doubt(v engine.Violation) engine.Violation {
-	if w.ended || v.Checker == string(reason.Unsupported) {
+	if w.ended || checkname.Is(v.Checker, checkname.Unsupported) {
 		return v
 	}
 	why := w.blameMissingPart(v)
 	if why != "" {
-		return engine.Violation{Checker: string(reason.Unsupported), Kind: "lacks a part", Message: why, At: v.At}
+		return engine.Violation{Checker: string(checkname.Unsupported), Kind: "lacks a part", Message: why, At: v.At}
 	}
 	if w.machines {
 		why = machine.Doubt(v.Checker + ": " + v.Message)
 	}
 	if why != "" {
-		return engine.Violation{Checker: string(reason.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
+		return engine.Violation{Checker: string(checkname.Unsupported), Kind: "needs a goroutine of the test", Message: why, At: v.At}
 	}
 	why = w.blameMissingCall(v)
 	if why != "" {
-		return engine.Violation{Checker: string(reason.Unsupported), Kind: "needs a system call", Message: why, At: v.At}
+		return engine.Violation{Checker: string(checkname.Unsupported), Kind: "needs a system call", Message: why, At: v.At}
 	}
 	return v
 }
@@ -207,5 +207,5 @@ func (w *Host) Repeat() bool { return w.isolation.Unsettled }
 
 // Unsupported ends the run because its code needs something that the simulation does not have. Its verdict is unknown.
 func (w *Host) Unsupported(what, format string, args ...any) {
-	w.Violate(string(reason.Unsupported), what, format, args...)
+	w.Violate(checkname.Unsupported, what, format, args...)
 }

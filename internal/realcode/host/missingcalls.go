@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 )
 
@@ -21,16 +22,16 @@ func (w *Host) blameMissingCall(v engine.Violation) string {
 	panicValue, _, _ := strings.Cut(v.Message, "\n")
 	for _, a := range w.actors() {
 		var calls []string
-		switch v.Checker {
-		case "liveness":
+		switch checkname.Name(v.Checker) {
+		case checkname.Liveness:
 			if a.lives != nil && a.lives.Looping(w.Now(), w.Options().RestartAfter) {
 				calls = a.lives.Last.MissingCalls
 			}
-		case "panic", recoveredPanic:
+		case checkname.Panic, checkname.RecoveredPanic:
 			if a.program != nil && strings.Contains(panicValue, notImplemented) {
 				calls = a.program.missingCalls()
 			}
-		case "exit", "exit code":
+		case checkname.Exit, checkname.ExitCode:
 			if a.program != nil && strings.HasPrefix(v.Message, a.Name+" ") && ofMissingCall.MatchString(v.Message) {
 				calls = a.program.missingCalls()
 			}
@@ -42,7 +43,3 @@ func (w *Host) blameMissingCall(v engine.Violation) string {
 	}
 	return ""
 }
-
-// recoveredPanic is the checker of the panics that a server has recovered. Unlike other panics they may be how the
-// program is meant to work, so they have a name of their own, by which a test can ignore them.
-const recoveredPanic = "recovered panic"

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 )
 
@@ -32,10 +33,10 @@ func (w *Host) blameMissingPart(v engine.Violation) string {
 // cannotStart reports whether a violation says that the program of an actor keeps exiting, or has failed before any fault.
 func (a *actor) cannotStart(v engine.Violation) bool {
 	w := a.host
-	switch v.Checker {
-	case "liveness":
+	switch checkname.Name(v.Checker) {
+	case checkname.Liveness:
 		return a.lives.Looping(w.Now(), w.Options().RestartAfter)
-	case "panic", "exit", "exit code":
+	case checkname.Panic, checkname.Exit, checkname.ExitCode:
 		return !w.starts.faulted && a.lives.Starts == 1 && strings.HasPrefix(v.Message, a.Name+" ")
 	}
 	return false

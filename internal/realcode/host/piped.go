@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 )
 
@@ -68,6 +69,6 @@ func (n *pipe) exited(reason error) {
 		reason = errExitedWell
 	}
 	p := n.program
-	p.host.Violate("exit", reason.Error(), "%s has ended, but must keep reading its standard input: %v\n%v",
+	p.host.Violate(checkname.Exit, reason.Error(), "%s has ended, but must keep reading its standard input: %v\n%v",
 		p.Name, reason, &p.printed)
 }

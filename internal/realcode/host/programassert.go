@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/assertion"
@@ -46,7 +47,7 @@ func (p *linuxProgram) readAssertion(line []byte) {
 	a, event, err := assertion.Parse(line)
 	switch {
 	case err != nil:
-		p.violateOnce("assertion", "malformed", fmt.Sprintf("%s has written a malformed line to $%s: %v\n  %.1000q",
+		p.violateOnce(checkname.Assertion, "malformed", fmt.Sprintf("%s has written a malformed line to $%s: %v\n  %.1000q",
 			p.Name, assertion.Variable, err, bytes.TrimSpace(line)))
 	case event != "":
 		p.Log("%s", event)
@@ -77,9 +78,9 @@ func (p *linuxProgram) failAssertion(a *assertion.Assertion) {
 		p.rearmAssertions(a)
 		return
 	}
-	checker, how := "always", "does not hold"
+	checker, how := checkname.Always, "does not hold"
 	if a.Kind == assertion.Unreachable {
-		checker, how = "never", "happened"
+		checker, how = checkname.Never, "happened"
 	}
 	where := fmt.Sprintf("%s (node %v)", p.Name, p.ID())
 	if a.Place != "" {
@@ -106,9 +107,9 @@ func (p *linuxProgram) rearmAssertions(excused *assertion.Assertion) {
 }
 
 // violateOnce reports a violation, unless the program has done so earlier in its turn.
-func (p *linuxProgram) violateOnce(checker, kind, message string) {
+func (p *linuxProgram) violateOnce(checker checkname.Name, kind, message string) {
 	w := p.host
-	if !slices.ContainsFunc(w.Violations(), func(v engine.Violation) bool { return v.Checker == checker && v.Kind == kind }) {
+	if !slices.ContainsFunc(w.Violations(), func(v engine.Violation) bool { return checkname.Is(v.Checker, checker) && v.Kind == kind }) {
 		w.Violate(checker, kind, "%s", message)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -99,9 +100,9 @@ func (p *linuxProgram) recovered(text string, ofRuntime bool, frames string) {
 		return
 	}
 	// Middleware may recover a panic and raise it again. Only the first time has the stack of the mistake.
-	if slices.ContainsFunc(w.Violations(), func(v engine.Violation) bool { return v.Checker == recoveredPanic }) {
+	if slices.ContainsFunc(w.Violations(), func(v engine.Violation) bool { return checkname.Is(v.Checker, checkname.RecoveredPanic) }) {
 		return
 	}
-	w.Violate(recoveredPanic, callstack.PanicFunction(frames), "a handler of %s (node %v) panicked: %s\n%s",
+	w.Violate(checkname.RecoveredPanic, callstack.PanicFunction(frames), "a handler of %s (node %v) panicked: %s\n%s",
 		p.Name, p.ID(), callstack.PanicText(text), frames)
 }

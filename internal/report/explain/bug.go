@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/steps"
@@ -130,7 +131,7 @@ func (n *nodeRun) counterpart(other *nodeRun, s *steps.Step) *steps.Step {
 // may be none, and for the clients. If neither differs, it returns the step at which the runs part. No single step
 // misses an objective, so for such a failure it compares the figures of the runs.
 func Instead(failing, correct *runner.Result, bug []Line) []Line {
-	if failing.Violations[0].Checker == "objectives" {
+	if checkname.Is(failing.Violations[0].Checker, checkname.Objectives) {
 		return otherFigures(failing, correct)
 	}
 	n, other := newNodeRun(newRun(failing)), newNodeRun(newRun(correct))

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
@@ -44,7 +45,7 @@ func (st *states) isInvolved(b *biography) bool {
 	switch {
 	case st.recording.Finding.Nodes != nil:
 		return slices.Contains(st.recording.Finding.Nodes, int(b.id))
-	case st.violation.Checker == "panic" && st.asserter() != 0:
+	case checkname.Is(st.violation.Checker, checkname.Panic) && st.asserter() != 0:
 		return b.id == st.asserter()
 	}
 	return b.printed || st.violatingStep() == nil

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
-	"seedbed.example/internal/plugin/watch/figures"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim/history"
@@ -31,7 +31,7 @@ type overload struct {
 // newOverload returns nil unless a recorded run has missed an objective, or has held and has servers that report their
 // queues.
 func newOverload(r *runner.Result) *overload {
-	trace, missed := r.World.Trace(), len(r.Violations) > 0 && r.Violations[0].Checker == "objectives"
+	trace, missed := r.World.Trace(), len(r.Violations) > 0 && checkname.Is(r.Violations[0].Checker, checkname.Objectives)
 	if trace == nil || !missed && (r.Verdict != checkers.Holds || len(trace.Statuses) == 0) {
 		return nil
 	}
@@ -178,7 +178,7 @@ func overloadLines(r *run) (lines []*faultLine) {
 
 // missedObjective reports whether the violation is a matter of quantities, as that of a budget is too.
 func (r *run) missedObjective() bool {
-	return r.violation != nil && (r.violation.Checker == "objectives" || r.violation.Checker == figures.Checker)
+	return r.violation != nil && (checkname.Is(r.violation.Checker, checkname.Objectives) || checkname.Is(r.violation.Checker, checkname.Budget))
 }
 
 // unansweredLines has the last operations that have not succeeded.

@@ -1,10 +1,10 @@
 package explain
 
 import (
-	"slices"
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
 )
@@ -78,15 +78,20 @@ func (r *run) counterexample() *checkers.Counterexample {
 
 // asserter returns the node that panicked or whose own assertion failed, 0 if none did.
 func (r *run) asserter() sim.NodeID {
-	ofNodes := []string{"always", "never", "panic", "recovered panic", "durability"} // the last is asserted by a client
-	if r.detected == nil || r.detected.Cause == 0 || !slices.Contains(ofNodes, r.violation.Checker) {
+	ofNodes := []checkname.Name{
+		checkname.Always, checkname.Never, checkname.Panic, checkname.RecoveredPanic,
+		checkname.Durability, // which a client asserts
+	}
+	if r.detected == nil || r.detected.Cause == 0 || !checkname.Is(r.violation.Checker, ofNodes...) {
 		return 0
 	}
 	return r.event(r.detected.Cause).Node
 }
 
 // stalled reports whether the violation is that clients made no progress.
-func (r *run) stalled() bool { return r.detected != nil && r.violation.Checker == "liveness" }
+func (r *run) stalled() bool {
+	return r.detected != nil && checkname.Is(r.violation.Checker, checkname.Liveness)
+}
 
 // event returns the event with this ID.
 func (r *run) event(id uint64) *sim.TraceEvent { return &r.events[id-1] }

@@ -3,10 +3,10 @@ package explain
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 )
 
@@ -28,7 +28,7 @@ func (r *run) describeViolation(finding string) string {
 	switch c := r.counterexample(); {
 	case c != nil && c.Reason != "":
 		message = c.Reason
-	case c != nil && r.violation.Checker == "linearizability":
+	case c != nil && checkname.Is(r.violation.Checker, checkname.Linearizability):
 		message = "no order of these operations explains the last answer"
 	case c != nil:
 		message = prose.FirstLines(message, 1) // the others are the operations
@@ -51,18 +51,19 @@ const maxMessageLines = 6
 const outputHeading = "Its last output:"
 
 // selfEvident are the names of checks that say by themselves what has gone wrong.
-var selfEvident = []string{
-	"linearizability", "isolation", "liveness", "durability", "invariant", "invariants", "objectives", "panic", "recovered panic",
-	"data race", "deadlock", "budget", "event limit",
+var selfEvident = []checkname.Name{
+	checkname.Linearizability, checkname.Isolation, checkname.Liveness, checkname.Durability, checkname.Invariant,
+	checkname.Invariants, checkname.Objectives, checkname.Panic, checkname.RecoveredPanic, checkname.DataRace,
+	checkname.Deadlock, checkname.Budget, checkname.EventLimit,
 }
 
 // CheckTitle returns the words with which a report names a check that has failed, before a colon and its message. A bare
 // name such as "always" or "log" would read as a part of that message.
 func CheckTitle(checker string) string {
-	if slices.Contains(selfEvident, checker) {
+	if checkname.Is(checker, selfEvident...) {
 		return checker
 	}
-	if checker == "always" || checker == "never" { // the message has the name of the assertion
+	if checkname.Is(checker, checkname.Always, checkname.Never) { // the message has the name of the assertion
 		return "assertion failed"
 	}
 	return fmt.Sprintf("check %q failed", checker)

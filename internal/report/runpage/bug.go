@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -17,7 +18,7 @@ import (
 func (p Page) findBug(ctx context.Context) []explain.Line {
 	r := p.Run
 	// No single step misses an objective.
-	if r.Config.Mistake == "" || r.Verdict != checkers.Violated || r.Violations[0].Checker == "objectives" {
+	if r.Config.Mistake == "" || r.Verdict != checkers.Violated || checkname.Is(r.Violations[0].Checker, checkname.Objectives) {
 		return nil
 	}
 	repaired := func(event uint64) *runner.Result {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/faultkind"
@@ -36,7 +37,7 @@ func (p *run) addStory(r *runner.Result, events []sim.TraceEvent) {
 	switch {
 	case len(r.Violations) == 0:
 		p.tellAll(events, told)
-	case r.Violations[0].Checker == "objectives":
+	case checkname.Is(r.Violations[0].Checker, checkname.Objectives):
 		p.slowest(events, told)
 	}
 	p.Story = slices.AppendSeq([]uint64{}, maps.Keys(told))

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/run/faults"
@@ -35,7 +36,7 @@ func (r *Result) Adopt(w *engine.World, complaint string) {
 		r.Violations = checks.violations()
 		addCounterexamples(r.Violations)
 	default:
-		w.Violate("property", "", "%s", complaint)
+		w.Violate(checkname.Property, "", "%s", complaint)
 		r.Violations = violationsOf(w)
 	}
 	r.Verdict = checkers.Violated

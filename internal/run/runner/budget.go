@@ -2,6 +2,7 @@ package runner
 
 import (
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/figures"
@@ -45,7 +46,7 @@ func overruns(w *engine.World, isShrunk bool) (found []checkers.Violation) {
 			watch.Examined(w).Omit("the budget of " + o.Figure + ", in runs that were shrunk to a few steps")
 			continue
 		}
-		found = append(found, checkers.Violation{Checker: figures.Checker, Kind: o.Figure, Message: o.Message, Excess: o.Excess})
+		found = append(found, checkers.Violation{Checker: string(checkname.Budget), Kind: o.Figure, Message: o.Message, Excess: o.Excess})
 	}
 	return found
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -220,7 +221,7 @@ func (j *replicaJudge) judgeChase(c *chase, began time.Duration, halting []sim.N
 		}
 	}
 	if len(late) > 0 {
-		w.Violate("liveness", "a replica stays behind", "%s, %v after fault injection stopped and the clients finished%s\n%s",
+		w.Violate(checkname.Liveness, "a replica stays behind", "%s, %v after fault injection stopped and the clients finished%s\n%s",
 			c.where(late[0]), (w.Now() - began).Round(time.Millisecond), c.lead(c.goal), c.table())
 	}
 }

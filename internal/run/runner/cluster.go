@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
@@ -80,7 +81,7 @@ func (c *cluster) currentGroups() [][]sim.NodeID {
 	}
 	groups, err := c.askGroups()
 	if err != nil && len(c.world.Violations()) == 0 {
-		c.world.Violate("check", "", "%v", err)
+		c.world.Violate(checkname.Check, "", "%v", err)
 	}
 	if len(groups) > 0 {
 		c.groups = groups

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/sim"
 )
@@ -48,7 +49,7 @@ func (t *coreTrial) noteGivenUp() { t.failsForAction = t.waitsOnlyForActions() }
 // waited in vain for a server outside the core.
 func (t *coreTrial) isOfWaitingAction(v *engine.Violation, waited time.Duration) bool {
 	const leastPatience = time.Second // of an action that asserts that it gets an answer
-	if v.Checker == "liveness" {
+	if checkname.Is(v.Checker, checkname.Liveness) {
 		return t.waitsOnlyForActions()
 	}
 	handling := t.world.Handling()

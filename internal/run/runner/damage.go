@@ -1,14 +1,13 @@
 package runner
 
 import (
-	"slices"
-
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 )
 
 // aboutCode are the checkers whose violations are bugs whatever the disks have lost.
-var aboutCode = []string{"panic", "recovered panic", "event limit", "aliasing"}
+var aboutCode = []checkname.Name{checkname.Panic, checkname.RecoveredPanic, checkname.EventLimit, checkname.Aliasing}
 
 // excuse returns why a violation may not be a bug: disks have ignored syncs, or the plan has damaged the
 // disks of more servers than the system can lose. Otherwise there is no reason. Profiles draw no such plans.
@@ -16,7 +15,7 @@ func (j *judge) excuse(found checkers.Violation) reason.Reason {
 	damaged, servers := j.injector.DamagedDisks(), len(j.servers)
 	spare := servers - j.setup.core(servers)
 	switch {
-	case slices.Contains(aboutCode, found.Checker):
+	case checkname.Is(found.Checker, aboutCode...):
 		return reason.Reason{}
 	case j.injector.IgnoredSyncs():
 		return reason.Newf(reason.Unsurvivable,

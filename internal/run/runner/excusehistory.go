@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/sim/history"
 )
 
@@ -32,7 +33,7 @@ func (e *expiry) excusesAll(found []checkers.Violation) bool {
 
 // showsAbsence reports whether an answer is wrong only in that it lacks something.
 func showsAbsence(v *checkers.Violation, all []history.Operation) bool {
-	if slices.Contains([]string{"lost", "lost write", "too low"}, v.Kind) && v.Checker != "linearizability" {
+	if slices.Contains([]string{"lost", "lost write", "too low"}, v.Kind) && !checkname.Is(v.Checker, checkname.Linearizability) {
 		return true
 	}
 	in, out, ok := inputAndOutput(&v.Counterexample.Unexplained)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/guests"
@@ -46,7 +47,7 @@ func (r *recovery) awaitNodes(heal func()) {
 			if reason == nil || r.phases.over() || !doubtful(id) || lastEnding(w, id).At <= healed+bound {
 				continue
 			}
-			w.Violate("liveness", "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v%s",
+			w.Violate(checkname.Liveness, "a server keeps halting", "%s keeps halting, even %v after fault injection stopped: %v%s",
 				w.Name(id), bound, reason, audience.ForAuthor("\nIf that is intended, list it in Setup.MayExit."))
 		}
 	}

@@ -1,6 +1,10 @@
 package runner
 
-import "time"
+import (
+	"time"
+
+	"seedbed.example/internal/base/checkname"
+)
 
 // A run that loops is busy for all of [Setup.Bound], which can cost a minute of CPU time. These limits end it early.
 const (
@@ -74,7 +78,7 @@ func (j *replicaJudge) judgeLoop() {
 	if s.lagged {
 		meanwhile = replicas.lead(replicas.furthest())
 	}
-	w.Violate("liveness", "a replica keeps restoring snapshots",
+	w.Violate(checkname.Liveness, "a replica keeps restoring snapshots",
 		"%s after it has restored %d snapshots in %v without a fault%s\n%s", replicas.where(s), s.restores,
 		(w.Now() - s.restored).Round(time.Millisecond), meanwhile, replicas.table())
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"regexp"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 )
 
@@ -13,7 +14,7 @@ var refusedArgument = regexp.MustCompile(`^[^\n]* panicked: (web\.(Request|API|C
 // misuse returns an error if a run has ended in such a panic. That is a mistake in the test, and no failure to shrink and
 // save.
 func misuse(violations []engine.Violation) error {
-	if len(violations) == 0 || violations[0].Checker != "panic" {
+	if len(violations) == 0 || !checkname.Is(violations[0].Checker, checkname.Panic) {
 		return nil
 	}
 	match := refusedArgument.FindStringSubmatch(violations[0].Message)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
@@ -68,7 +69,7 @@ func (sc *scripts) playPrelude() {
 // nothing to shrink and save.
 func (sc *scripts) failureOfPrelude() error {
 	found := sc.world.Violations()
-	if len(found) == 0 || found[0].Checker != "script" || sc.config.Script != nil {
+	if len(found) == 0 || !checkname.Is(found[0].Checker, checkname.Script) || sc.config.Script != nil {
 		return nil
 	}
 	return fmt.Errorf("Setup.Script fails at %s\nTo see its steps, give the script to simtest.Play", found[0].Message)
@@ -108,7 +109,7 @@ func (sc *scripts) endScript(refusal string) {
 	}
 	for i, s := range sc.clients.scripted {
 		if len(s.queued) > 0 && !s.asked {
-			w.Violate("script", "an operation is never begun", "%s has not begun its operation by the end of the script, "+
+			w.Violate(checkname.Script, "an operation is never begun", "%s has not begun its operation by the end of the script, "+
 				"because its function has not called Client.Each", w.Name(sc.clients.ids[i]))
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/sim"
 )
 
@@ -57,5 +58,5 @@ func (pr *probe) reportNeverReady(limit time.Duration) {
 	if w.Trace() != nil && len(w.Violations()) == 0 {
 		recordFinding(w, message+"\n"+blockedGoroutines(w))
 	}
-	w.Violate("liveness", "a service never gets ready", "%s", message)
+	w.Violate(checkname.Liveness, "a service never gets ready", "%s", message)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/plugin/watch"
@@ -78,7 +79,7 @@ func (r *recovery) reportUnfinished(since time.Duration) {
 	when := fmt.Sprintf("fault injection stopped at %v for %s; %s%v later",
 		r.phases.faultsEnd, r.cluster.names(r.core.healed), last, r.patience.length())
 	r.recordUnfinished(when, missing, report)
-	w.Violate("liveness", "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
+	w.Violate(checkname.Liveness, "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
 }
 
 // recordUnfinished tells the report of a recorded run who has not finished. That report ends with the states of the

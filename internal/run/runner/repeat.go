@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
@@ -179,7 +180,7 @@ func (s *series) counts(r *Result) bool {
 // have caused another violation, by changing variables of the test.
 func (s *series) refusesSecondNodes(r *Result) bool {
 	w, around := r.World, &s.latest.around
-	failsOtherwise := r.Verdict == checkers.Violated && r.Violations[0].Checker != "invariant"
+	failsOtherwise := r.Verdict == checkers.Violated && !checkname.Is(r.Violations[0].Checker, checkname.Invariant)
 	suspected := failsOtherwise && shadow.Of(w).StartedSecondNodes() && around.Checks != surroundings.Thorough
 	return (shadow.Of(w).RefusesSecondNodes() || suspected) && !around.NoSecondNodes
 }

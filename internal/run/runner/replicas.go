@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/record"
@@ -218,7 +219,7 @@ func (r *Replicas) compare(now report) {
 			nodes := []int{int(now.replica.id), int(first.replica.id)}
 			record.Of(w).Sketches.Finding = sketch.Finding{Text: text, Earlier: first.recorded, Nodes: nodes}
 		}
-		r.world.Violate("replicas", r.sequence, "%s at %v", text, first.at.Round(time.Microsecond))
+		r.world.Violate(checkname.Replicas, r.sequence, "%s at %v", text, first.at.Round(time.Microsecond))
 	}
 }
 

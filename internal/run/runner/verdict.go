@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
@@ -99,7 +100,7 @@ func reconcile(verdict checkers.Verdict, found []checkers.Violation) (checkers.V
 	default:
 		mistake = fmt.Sprintf("Setup.Check returned the verdict %q: want checkers.Holds, Violated or Unknown", verdict)
 	}
-	return checkers.Violated, []checkers.Violation{{Checker: "check", Message: mistake}}
+	return checkers.Violated, []checkers.Violation{{Checker: string(checkname.Check), Message: mistake}}
 }
 
 // violationsOf returns the violations that have stopped a world, with their times in their messages.
@@ -108,7 +109,7 @@ func violationsOf(w *engine.World) []checkers.Violation {
 	for _, v := range w.Violations() {
 		message := fmt.Sprintf("at %v: %s", v.At.Round(time.Microsecond), v.Message)
 		found := checkers.Violation{Checker: v.Checker, Kind: v.Kind, About: v.About, Message: message}
-		if v.Checker == figures.Checker { // a budget stops a run only if that is far beyond it
+		if checkname.Is(v.Checker, checkname.Budget) { // a budget stops a run only if that is far beyond it
 			found.Excess = figures.MostExcess
 		}
 		all = append(all, found)
@@ -146,7 +147,7 @@ func omitRepeatedLines(found []checkers.Violation) {
 // unsupported returns a reason if the violations come from a limit of the simulation, and say nothing about the code.
 func unsupported(w *engine.World, found []checkers.Violation) reason.Reason {
 	for _, v := range found {
-		if reason.Kind(v.Checker) == reason.Unsupported {
+		if checkname.Is(v.Checker, checkname.Unsupported) {
 			return reason.New(reason.Unsupported, v.Checker+": "+v.Message)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"errors"
 	"fmt"
 
-	"seedbed.example/internal/base/reason"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/core/simdisk"
@@ -139,7 +139,7 @@ func (w *Nodes) OwnSecondNode(server sim.NodeID, disk *simdisk.Disk) (sim.Node, 
 // without any.
 func (w *Nodes) RefuseSecondNodes(server sim.NodeID) {
 	w.unfaithful = true
-	w.Violate(string(reason.Unsupported), "needs a second node", "a restarted node of %s gets state from variables of the test", w.Name(server))
+	w.Violate(checkname.Unsupported, "needs a second node", "a restarted node of %s gets state from variables of the test", w.Name(server))
 }
 
 // RefusesSecondNodes reports whether RefuseSecondNodes has been called.

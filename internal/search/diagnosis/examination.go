@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/crashloop"
@@ -37,19 +38,19 @@ const (
 )
 
 func endingOf(checker, kind string) ending {
-	switch checker {
-	case "liveness":
+	switch checkname.Name(checker) {
+	case checkname.Liveness:
 		if kind == "a service never gets ready" {
 			return neverReady
 		}
 		return stalled
 	case "eventually":
 		return stalled
-	case string(reason.Unsupported):
+	case checkname.Unsupported:
 		return unsupported
-	case "panic":
+	case checkname.Panic:
 		return panicked
-	case "recovered panic", "data race":
+	case checkname.RecoveredPanic, checkname.DataRace:
 		return inCode
 	}
 	return wrong

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/run/faults"
@@ -129,7 +130,7 @@ func stuckOutcome(err *StuckError) *Outcome {
 		o.Reason = reason.New(reason.Endless, err.Error())
 	} else {
 		o.Verdict = checkers.Violated
-		o.Violations = []checkers.Violation{{Checker: "event limit", Message: err.Error()}}
+		o.Violations = []checkers.Violation{{Checker: string(checkname.EventLimit), Message: err.Error()}}
 	}
 	return o
 }

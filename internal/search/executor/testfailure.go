@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/internal/search/runspec"
@@ -73,12 +74,14 @@ func Stands(violations []checkers.Violation, state TestState) bool {
 	if len(violations) == 0 {
 		return false
 	}
-	return state != TestSkipped || !IsExit(violations[0]) && violations[0].Checker != "liveness"
+	return state != TestSkipped || !IsExit(violations[0]) && !checkname.Is(violations[0].Checker, checkname.Liveness)
 }
 
 // IsExit reports whether a violation says that a function passed to Process.Run has ended its goroutine. A real panic has
 // a function as its kind.
-func IsExit(v checkers.Violation) bool { return v.Checker == "panic" && v.Kind == "" }
+func IsExit(v checkers.Violation) bool {
+	return checkname.Is(v.Checker, checkname.Panic) && v.Kind == ""
+}
 
 // blame makes an outcome that of a run which has put the test into a state.
 func (o *Outcome) blame(state TestState, err *TestError) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/runner"
@@ -175,11 +176,11 @@ func (s *search) fails(violations []checkers.Violation) bool {
 	if s.Mistake != "" { // the file is about one of the symptoms of its bug
 		return s.matches(checkers.Violated, violations) && !judge.Known(s.how.Ignore, violations)
 	}
-	if len(violations) > 0 && violations[0].Checker == "script" { // a guess has left out a step that others need
+	if len(violations) > 0 && checkname.Is(violations[0].Checker, checkname.Script) { // a guess has left out a step that others need
 		return false
 	}
 	// A limit that the file has for its own run says nothing about others.
-	isOfFile := s.EventLimit != 0 && len(violations) > 0 && violations[0].Checker == "event limit"
+	isOfFile := s.EventLimit != 0 && len(violations) > 0 && checkname.Is(violations[0].Checker, checkname.EventLimit)
 	if isOfFile && !s.matches(checkers.Violated, violations) {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
@@ -151,7 +152,7 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 		return verdict == checkers.Holds
 	}
 	saved := *r.Violation
-	if saved.Checker == "panic" && (strings.Contains(saved.Kind, ".Go.func") || strings.Contains(saved.Kind, ".Once")) {
+	if checkname.Is(saved.Checker, checkname.Panic) && (strings.Contains(saved.Kind, ".Go.func") || strings.Contains(saved.Kind, ".Once")) {
 		saved.Kind = "" // older files name the function of package sync that has passed the panic on
 	}
 	return slices.ContainsFunc(violations, func(v checkers.Violation) bool {

@@ -5,6 +5,7 @@ import (
 	"sort"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/runspec"
 )
@@ -28,7 +29,7 @@ func (sh *shrinker) findShorterBounds() {
 	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation
 	before := sh.state
 	waitIsCostly := sh.machines || sh.programs || sh.longStall
-	if !waitIsCostly || sh.want.Checker != "liveness" || before.shrunk.Result.Values["bound"] == "" {
+	if !waitIsCostly || !checkname.Is(sh.want.Checker, checkname.Liveness) || before.shrunk.Result.Values["bound"] == "" {
 		return
 	}
 	for bound := before.shrunk.Result.Values.Duration("bound") / divisor; bound >= shortest; bound /= divisor {
@@ -44,7 +45,7 @@ func (sh *shrinker) findShorterBounds() {
 // isLongStall reports whether a run of nodes has spent many events on waiting for its bound.
 func isLongStall(r *runner.Result) bool {
 	const manyEvents = 8000
-	return r.Violations[0].Checker == "liveness" && r.Counts.Events >= manyEvents
+	return checkname.Is(r.Violations[0].Checker, checkname.Liveness) && r.Counts.Events >= manyEvents
 }
 
 func (sh *shrinker) tryBound(bound time.Duration) bool {

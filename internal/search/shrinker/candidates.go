@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/run/faults"
@@ -44,7 +45,7 @@ func (sh *shrinker) tryEntries(i int, replacements []faults.Entry) bool {
 // tryRandom is tryEach for candidates with other seeds or times, most of which hold. A run of nodes is given up when it has
 // become much longer than the best run, since its story would be longer too.
 func (sh *shrinker) tryRandom(n int, candidate func(int) runner.Config, more func() bool) (index int, ok bool) {
-	if sh.costly() || sh.want.Checker == "event limit" {
+	if sh.costly() || checkname.Is(sh.want.Checker, checkname.EventLimit) {
 		return sh.tryEach(n, candidate, more)
 	}
 	const slack = 20 // events, so that a run of next to none can be replaced too
@@ -174,7 +175,7 @@ func (sh *shrinker) reproduces(r *runner.Result) bool {
 		return false
 	}
 	got := &r.Violations[0]
-	isPanic := sh.want.Checker == "panic" // one with another message is another bug
+	isPanic := checkname.Is(sh.want.Checker, checkname.Panic) // one with another message is another bug
 	if (sh.KeepSymptom || isPanic) && SymptomOf(got) != SymptomOf(&sh.want) {
 		return false
 	}

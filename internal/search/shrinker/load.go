@@ -1,10 +1,13 @@
 package shrinker
 
-import "seedbed.example/internal/plugin/watch/figures"
+import (
+	"seedbed.example/internal/base/checkname"
+	"seedbed.example/internal/plugin/watch/figures"
+)
 
 // keepsLoad reports whether the violation is that of a budget which a correct system exceeds too if it has few operations.
 func (sh *shrinker) keepsLoad() bool {
-	return sh.want.Checker == figures.Checker && figures.NeedsLoad(sh.want.Kind)
+	return checkname.Is(sh.want.Checker, checkname.Budget) && figures.NeedsLoad(sh.want.Kind)
 }
 
 // reduceFaults makes the plan small. The seed and the parameters stay, and with them the operations of the clients.

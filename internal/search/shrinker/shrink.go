@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
@@ -174,7 +175,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *runner.Result) *shrinker
 	start := given.Config
 	start.Plan = append(faults.Plan{}, given.Plan...) // never nil: that would draw a plan
 	start.LimitPlan, start.Monitor = false, nil
-	if want.Checker != "event limit" {
+	if !checkname.Is(want.Checker, checkname.EventLimit) {
 		start.EventLimit = 4*given.Counts.Events + 100_000 // smaller runs are not longer
 	}
 	details := given

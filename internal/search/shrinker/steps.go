@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/stepshrinker"
 )
@@ -27,7 +28,7 @@ func (s Shrink) List(ctx context.Context, failed *runner.Result) {
 
 // serversStall reports whether a violation is that the servers have not finished, although the clients have.
 func serversStall(v *checkers.Violation) bool {
-	return v.Checker == "liveness" && strings.Contains(firstLine(v.Message), "some servers still had not finished")
+	return checkname.Is(v.Checker, checkname.Liveness) && strings.Contains(firstLine(v.Message), "some servers still had not finished")
 }
 
 // fromList shrinks a saved failure of which only the list of steps still fails.

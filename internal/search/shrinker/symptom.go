@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/search/store"
 )
@@ -27,11 +28,11 @@ func SymptomOf(v *checkers.Violation) Symptom {
 	s := Symptom{Checker: v.Checker, Kind: redact.Text(v.Kind)}
 	line := redact.Text(firstLine(v.Message))
 	switch {
-	case v.Checker == "liveness": // whatever the cause is, clients wait
+	case checkname.Is(v.Checker, checkname.Liveness): // whatever the cause is, clients wait
 		s.Detail = redact.Text(firstLine(haltReason(v.Message)))
-	case v.Checker == "panic": // it is the same bug on any node
+	case checkname.Is(v.Checker, checkname.Panic): // it is the same bug on any node
 		_, s.Detail, _ = strings.Cut(line, " panicked: ")
-	case v.Kind == "" && v.Checker != "linearizability":
+	case v.Kind == "" && !checkname.Is(v.Checker, checkname.Linearizability):
 		s.Detail = line
 		if strings.HasPrefix(line, "at ") { // the time
 			_, s.Detail, _ = strings.Cut(line, ": ")
@@ -45,7 +46,7 @@ func SymptomOf(v *checkers.Violation) Symptom {
 func Brief(v *checkers.Violation) string {
 	brief := firstLine(v.Message)
 	reason := haltReason(v.Message)
-	if v.Checker == "liveness" && reason != "" {
+	if checkname.Is(v.Checker, checkname.Liveness) && reason != "" {
 		brief += "\n" + halted + firstLine(reason)
 	}
 	return brief

@@ -4,13 +4,14 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 )
 
-func stalls(r *runner.Result) bool { return r.Violations[0].Checker == "liveness" }
+func stalls(r *runner.Result) bool { return checkname.Is(r.Violations[0].Checker, checkname.Liveness) }
 
 // startsOfStall returns the lists that may lead into a stall. Late messages still arrive when the faults have ended, and
 // the stall may begin only after those. So some lists go on beyond the span, until they have become shorter.

@@ -3,6 +3,7 @@ package triage
 import (
 	"context"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/faults"
@@ -24,7 +25,7 @@ func configOf(r *runner.Result) runner.Config {
 	config := r.Config
 	config.Plan = append(faults.Plan{}, r.Plan...) // never nil: that would draw a plan
 	config.LimitPlan, config.Record, config.Monitor, config.Decisions = false, true, nil, nil
-	if len(r.Violations) > 0 && r.Violations[0].Checker != "event limit" {
+	if len(r.Violations) > 0 && !checkname.Is(r.Violations[0].Checker, checkname.EventLimit) {
 		config.EventLimit = 10*r.Counts.Events + 1_000_000 // the other run goes on where the failing one has stopped
 	}
 	return config

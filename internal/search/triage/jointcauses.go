@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
@@ -47,7 +48,7 @@ func (l listedRun) jointCauses(ctx context.Context, s *runner.Scenario, known []
 // lossesBeforeStall returns a neighbor for the losses that no known neighbor explains, if a violation of liveness needs
 // them together. A stall often builds up, as when each lost message leaks a slot, and then no single loss is needed.
 func (l listedRun) lossesBeforeStall(ctx context.Context, s *runner.Scenario, known []explain.Neighbor) []explain.Neighbor {
-	if l.result.Violations[0].Checker != "liveness" {
+	if !checkname.Is(l.result.Violations[0].Checker, checkname.Liveness) {
 		return nil
 	}
 	losses := slices.DeleteFunc(slices.Clone(l.account.Mishaps), func(m steplist.Mishap) bool {

@@ -8,15 +8,13 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
 )
-
-// Checker is the name of the check that a run beyond a budget violates. The kind of the violation is the figure.
-const Checker = "budget"
 
 // A budget is the highest value that a figure may have in a run.
 type budget struct {
@@ -88,7 +86,7 @@ func (m *Meter) stopStorm() {
 		}
 		isOfMessages := n.of == messages || n.of == bytes
 		if isOfMessages && float64(m.totals[n.of]) > allowed && len(m.world.Violations()) == 0 {
-			m.world.Violate(Checker, b.figure, "%s is far beyond its budget of %s, so the run was stopped\n%s",
+			m.world.Violate(checkname.Budget, b.figure, "%s is far beyond its budget of %s, so the run was stopped\n%s",
 				b.figure, format(b.figure, b.limit), m.breakDown(n.of, prose.LargeCount(called, "operation")+" so far"))
 		}
 	}
