@@ -14,11 +14,19 @@
 //		say(m.Term, sender.id)
 //	})
 //
-// A rule is called for each message of its type M that a server of the group sends to another node. M may be an interface,
-// such as any. The function must change nothing. If it panics, the rule does not hold.
+// [Chosen] counts the votes for each value, and [Pairs] states a rule about any two messages.
 //
-// A rule that no run has had an occasion to check makes the verdict unknown. One that is always true of a server with an
-// empty disk too is listed as not tested.
+// A rule is called for each message of its type M that a server of the group sends. M may be an interface, such as any. The
+// function must change nothing. If it panics, the rule does not hold.
+//
+// A rule that no run has had an occasion to check makes the verdict unknown, unless the world passes its name to
+// [sim.World.Optional]. One that is always true of a server with an empty disk too is listed as not tested.
+//
+// # Messages of a server to itself
+//
+// Rules see those too. But a crash destroys such a message, and no other node has heard of it, so a correct server may send
+// it before its sync. [Durable] and [Majority] therefore check it only in memory, and [Unique], [Grows] and [Pairs] forget it
+// when its sender goes down. For [Chosen], a server's vote for its own proposal counts like any other.
 //
 // # After a power failure
 //

@@ -25,12 +25,12 @@ func Durable[M, S any](g *Group[S], name string, holds func(m M, sender, kept S)
 
 // Majority declares what a message promises about the group, such as that an entry is committed. When one is sent, more than
 // half of the members must keep that promise, as the sender alone must for [Durable]. Kept is then the state of each member.
-// If the members change, set [Group.Quorums].
+// If the members change, set [Group.Quorums]. For a quorum of another size, set [Group.QuorumSize].
 func Majority[M, S any](g *Group[S], name string, holds func(m M, sender, kept S) bool) {
 	r := newPromiseRule(g, "Majority", name, holds)
 	r.ofGroup = true
 	atSends(g, r.rule, func(s send, m M, sender S) {
-		for _, q := range g.quorums(m, sender) {
+		for _, q := range g.keepingQuorums(m, sender) {
 			if !g.hasFailed() {
 				r.check(promise[M, S]{r, s, m, sender, q})
 			}
@@ -68,6 +68,9 @@ type promise[M, S any] struct {
 func (r *promiseRule[M, S]) check(p promise[M, S]) {
 	r.count()
 	if !p.holdsIn(failure{}) {
+		return
+	}
+	if p.send.toItself { // a power failure would destroy the message too, so it may come before the sync
 		return
 	}
 	powerFailure := failure{power: true}
@@ -256,8 +259,14 @@ func (p *promise[M, S]) shortfall(f failure, forgetful []sim.NodeID) string {
 		}
 		which = " (" + strings.Join(names, ", ") + ")"
 	}
-	return fmt.Sprintf("at most %d of the %d members%s keep what that promises: %s",
-		len(p.members)-len(lacking), len(p.members), which, strings.Join(lacking, "; "))
+	text := fmt.Sprintf("at most %d of the %d members%s keep what that promises", len(p.members)-len(lacking), len(p.members), which)
+	if p.group.QuorumSize != nil {
+		text += fmt.Sprintf(", and a quorum is %d", p.needed)
+	}
+	if len(lacking) == 0 { // the quorum is larger than the group
+		return text
+	}
+	return text + ": " + strings.Join(lacking, "; ")
 }
 
 // panicText returns words about the first member for which the function panics, or "".

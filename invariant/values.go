@@ -30,21 +30,46 @@ func Grows[M, S any, K comparable, V cmp.Ordered](g *Group[S], name string, clai
 // A claim is what a server has said of a key.
 type claim[V any] struct {
 	value V
-	by    sim.NodeID
-	at    time.Duration
+	send
+}
+
+// A claimBook has the latest claims for each key. Nothing ranges over its maps.
+type claimBook[K, V comparable] struct {
+	told    map[K]claim[V] // to another node
+	private map[K]claim[V] // that a server has since sent to itself, and may forget
+}
+
+// latest returns the last claim for a key that still binds the group.
+func (b *claimBook[K, V]) latest(c *checker, key K) (claim[V], bool) {
+	private, ok := b.private[key]
+	if ok && !c.isForgotten(private.send) {
+		return private, true
+	}
+	told, ok := b.told[key]
+	return told, ok
+}
+
+// add adds a claim. Of several with the same value, reports name the first.
+func (b *claimBook[K, V]) add(key K, latest claim[V]) {
+	told, isTold := b.told[key]
+	switch {
+	case isTold && told.value == latest.value:
+	case latest.toItself:
+		b.private[key] = latest
+	default:
+		b.told[key] = latest
+		delete(b.private, key)
+	}
 }
 
 // compareClaims checks that each value of a key may follow the one before.
 func compareClaims[M, S any, K, V comparable](g *Group[S], r *rule, claims func(M, S, func(K, V)), mayFollow func(earlier, later V) bool) {
-	w := g.world
-	latest := make(map[K]claim[V]) // nothing ranges over it
+	book := claimBook[K, V]{told: make(map[K]claim[V]), private: make(map[K]claim[V])}
 	var current send
 	compared := false // a key has been said twice
 	say := func(key K, value V) {
-		earlier, known := latest[key]
-		if !known || earlier.value != value {
-			latest[key] = claim[V]{value, current.from, w.Now()}
-		}
+		earlier, known := book.latest(g.checker, key)
+		book.add(key, claim[V]{value, current})
 		// In a correct system a key may well be said only once, as a vote is. That is worth a note, and no failure.
 		if !r.examined || known && !compared {
 			compared = known
@@ -55,7 +80,7 @@ func compareClaims[M, S any, K, V comparable](g *Group[S], r *rule, claims func(
 			describe := record.Describe
 			r.violate("%s, which gives the key %s the value %s, but %s gave it the value %s at %v",
 				g.says(current), describe(key), describe(value),
-				w.Name(earlier.by), describe(earlier.value), earlier.at.Round(time.Microsecond))
+				g.world.Name(earlier.from), describe(earlier.value), earlier.at.Round(time.Microsecond))
 		}
 	}
 	atSends(g, r, func(s send, m M, sender S) {

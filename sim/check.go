@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -29,6 +30,16 @@ func (w *World) End() bool { return w.engine().End() }
 
 // Sometimes records whether a state that some run should reach holds now.
 func (w *World) Sometimes(situation string, ok bool) { w.engine().Sometimes(situation, ok) }
+
+// Optional names invariants and conditions of [World.Sometimes] that this world may never reach, such as a fast path that
+// takes five servers, in a world of three. If no run reaches one, the test lists it as not tested, and its verdict is not
+// unknown for that reason. An invariant that a run does reach must still hold. Call Optional when the world is built.
+func (w *World) Optional(names ...string) {
+	if slices.Contains(names, "") {
+		panic(`sim: Optional(""): want the name of an invariant, or of a condition of Sometimes`)
+	}
+	watch.Examined(w.engine()).MakeOptional(names)
+}
 
 // AfterEach calls f after each event of the runs that follow: after each message,
 // timer, start and fault. Use it for invariants of the whole cluster, with

@@ -17,6 +17,8 @@ type Examination struct {
 	world   *engine.World
 	history checklog.Log
 
+	optional []string // see [Examination.MakeOptional]
+
 	answered                 bool   // a server has sent something to a client
 	stopAnswers              func() // ends the search for that
 	firstFault, firstRestart mark
@@ -157,12 +159,13 @@ func (x *Examination) Sum() evidence.Evidence {
 			all.CountReach(evidence.Assertion, assertion.Name, assertion.Count)
 		}
 	}
-	for _, situation := range w.Situations() {
+	for _, situation := range x.Situations() {
 		all.CountReach(evidence.Sometimes, situation.Name, situation.Held)
 	}
 	x.addDamagedWrites(&all)
 	x.addAnswers(&all)
 	x.addMeasured(&all)
+	x.excuseOptional(&all)
 	return all
 }
 

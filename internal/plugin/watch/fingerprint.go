@@ -59,6 +59,15 @@ type fingerprinter struct {
 	objects *objects // nil unless a large value is being hashed
 }
 
+// Fingerprints tells values apart, as the guard of messages does. Its zero value is ready for use.
+type Fingerprints struct{ fingerprinter }
+
+// Of returns a hash of a value with everything that it refers to. It can be compared only within a process.
+func (f *Fingerprints) Of(v any) uint64 {
+	hash, _ := f.fingerprint(v)
+	return uint64(hash)
+}
+
 // A step is a pointer, slice or map on the path to a value.
 type step struct {
 	address unsafe.Pointer

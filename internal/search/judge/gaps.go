@@ -3,12 +3,14 @@ package judge
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/base/sorted"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
 )
 
@@ -22,6 +24,13 @@ func (t *Tally) NeverHeld() []string {
 		}
 	}
 	return names
+}
+
+// NeverCalled reports whether no run has called Sometimes with a name, and the world has not said that this may be so.
+func (f *Facts) NeverCalled(situation string) bool {
+	isCalled := slices.ContainsFunc(f.Covered.Situations, func(s engine.Situation) bool { return s.Name == situation })
+	optional := evidence.Request{Field: evidence.Optional, Name: strconv.Quote(situation)}
+	return !isCalled && !slices.Contains(f.Basis.Evidence.Unused(), optional)
 }
 
 // MostlyLate returns how many faults there were, if more than half of them began when all
@@ -163,7 +172,8 @@ func (f *Facts) durabilityGap(ending string) gap {
 func situationGap(situation string, runs uint64) gap {
 	g := gap{
 		fmt.Sprintf("Sometimes(%q) was never true in %s", situation, prose.Count(runs, "run")),
-		"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call",
+		"Let clients do more, choose a harsher fault profile or a longer Setup.Span; or remove the call. " +
+			"If only other worlds can reach it, pass its name to World.Optional",
 		runs >= CoverageRuns,
 	}
 	if machine, ok := evidence.MachineOf(situation); ok {

@@ -92,7 +92,8 @@ func (b *Basis) whyLacking(item evidence.Item) string {
 	switch {
 	case item.What == evidence.InvariantRuns:
 		return "the invariant " + item.Check + " has examined nothing. See whether the servers of its group have the type that " +
-			"it names, whether they send its type of message, as a pointer or not, and, if it has a function say, whether it calls that"
+			"it names, whether they send its type of message, as a pointer or not, and, if it has a function say, whether it calls that. " +
+			"Pairs needs two messages, and Chosen a quorum of votes. If only other worlds can reach it, pass its name to World.Optional"
 	case item.IsBudget():
 		return "no run has the figure " + item.Check + ", so its budget was not tested. See whether scenarios.Budget lists it or " +
 			"the test measures it, whether clients record operations with Invoke, and for a recovery whether there are faults"

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -91,8 +92,9 @@ func countOperations(h *history.History, faultsEnd time.Duration) Basis {
 func TallyOf(r *runner.Result) Tally {
 	t := Tally{
 		Runs: 1, Basis: basisOf(r),
-		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated - r.Skipped(), Situations: r.World.Situations(),
-		Injected: r.Injected, Missed: make(map[string]int, len(r.Injected)),
+		Counts: r.Counts, Late: uint64(r.Late), Simulated: r.Simulated - r.Skipped(),
+		Situations: watch.Examined(r.World).Situations(),
+		Injected:   r.Injected, Missed: make(map[string]int, len(r.Injected)),
 	}
 	for kind, n := range r.Injected {
 		if n == 0 {

@@ -23,6 +23,9 @@ var unusedAdvice = map[evidence.Field]string{
 		"after a start, as a lease may be. Otherwise see whether it looks at kept, and at data that the clients write",
 	evidence.Claims: "for which no key was said twice. That is right if only a bug can repeat one. " +
 		"Otherwise see whether the keys hold more than they should",
+	evidence.Votes: "for which no key was chosen in two ballots. See whether the keys hold more than they should, " +
+		"and whether the faults make a second server propose",
+	evidence.Optional: "which no run has reached, as the world allows",
 	evidence.SetupKinds: "since no fault was aimed at a message of one of these types. See whether servers send them, " +
 		"and run the default search with the profile mix",
 	evidence.SetupPoints: "since no fault has struck at one of them. See whether servers reach them, " +

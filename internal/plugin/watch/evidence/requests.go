@@ -49,6 +49,12 @@ const (
 
 	// Claims has the rules about the values of keys. A run has used one if a key was said twice.
 	Claims Field = "rule"
+
+	// Votes has the rules about chosen values. A run has used one if a key was chosen in two ballots.
+	Votes Field = "invariant.Chosen"
+
+	// Optional has the invariants and the conditions of Sometimes that a world need not reach. A run has used one if it did.
+	Optional Field = "World.Optional"
 )
 
 const requested = "runs had the requested "
