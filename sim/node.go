@@ -100,7 +100,8 @@ type Env interface {
 	// violation, and the run stops.
 	Always(property string, ok bool)
 	// Sometimes records whether a state that some run should reach holds now.
-	// A search over many runs reports the states that were never reached.
+	// A search over many runs reports the states that were never reached, unless
+	// they are [World.Optional]. With -v, a test also names the calls that no run has made.
 	Sometimes(situation string, ok bool)
 	// Point marks a code location where a fault would be interesting, such
 	// as "records written, before their sync". Faults can crash or pause the node

@@ -136,6 +136,7 @@ func (p *property) logShown(t testing.TB, facts *judge.Facts) {
 	}
 	p.noteSlowdowns(t, facts)
 	p.logCounts(t, facts.Counts())
+	p.logNeverCalled(t, facts)
 }
 
 func (p *property) noteSlowdowns(t testing.TB, facts *judge.Facts) {
