@@ -15,7 +15,8 @@ type Version struct {
 	New func() Node // returns a new node of this version, at each start
 
 	// Messages has a value of each type that this version or its clients receive. Without a codec, a message of another version
-	// is converted through JSON to the type with the same name. It arrives unchanged if its own type is in the list.
+	// is converted through JSON to the type with the same name. It arrives unchanged if its own type is in the list. A
+	// passing test names the fields whose values were dropped because the other type lacks them.
 	Messages []Message
 
 	// Encode and Decode are the codec. Set both in all versions, or in none. If Decode returns nil without an error, the

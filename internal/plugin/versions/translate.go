@@ -38,6 +38,10 @@ func (t *table) translate(p *engine.Packet) (m engine.Message, readable bool) {
 			t.Name(p.To), to, p.Kind.Full, t.Name(p.From), from, err)
 	case m == nil:
 		t.Actor(p.To).Log("ignores that message, since version %d decodes it as nil", to)
+	case writers[from].Encode == nil: // what a codec leaves out is its own decision
+		for _, field := range t.fields.dropped(p.Message, m) {
+			t.dropped[field]++
+		}
 	}
 	return m, err == nil && m != nil
 }

@@ -1,5 +1,5 @@
 // Package versions knows which version of its code each server starts next. For nodes it also has the versions themselves,
-// and converts the messages between them.
+// and converts the messages between them. A passing test says how far its runs have mixed the versions.
 package versions
 
 import (
@@ -23,6 +23,9 @@ type server struct {
 	next  int       // the version of its next start, which is less than count unless both are 0
 	nodes []Version // nil unless it is a node with versions
 
+	started bool
+	running int // the version of its last start
+
 	// age is for a sender without versions: by how many its last message was behind the newest version of the receiver.
 	age int
 }
@@ -31,13 +34,19 @@ type server struct {
 type table struct {
 	*engine.World
 	servers []*server // by ID, from 1
+
+	changed bool              // a server has started with another version than before
+	mixed   bool              // two servers have been up with different versions
+	dropped map[string]uint64 // the numbers of messages, by the fields that their conversion has dropped
+	fields  fieldCache
 }
 
 func tableOf(w *engine.World) *table {
 	t := engine.Attached[table](w)
 	if t == nil {
-		t = &table{World: w}
+		t = &table{World: w, dropped: make(map[string]uint64), fields: make(fieldCache)}
 		w.Attach(t)
+		w.Observe(engine.Booted, engine.ObserverFunc(t.noteStart))
 	}
 	return t
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
 )
@@ -54,9 +55,10 @@ func Attach(w *engine.World, host Host) { w.Attach(&host) }
 // Of returns the host of a world.
 func Of(w *engine.World) *Host { return engine.Attached[Host](w) }
 
-// Evidence returns what the checks of a world have examined, with what its host adds.
+// Evidence returns what the checks of a world have examined, with what its versions and its host add.
 func Evidence(w *engine.World) evidence.Evidence {
 	all := watch.Examined(w).Sum()
+	versions.AddEvidence(w, &all)
 	Of(w).AddEvidence(&all)
 	return all
 }

@@ -2,6 +2,7 @@ package runner_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -55,6 +56,61 @@ func TestListOfStepsFollowsAnUpgrade(t *testing.T) {
 		got := conduct.Of(mustRun(t, s, config).World).Taken()
 		if !slices.EqualFunc(got, want, func(a steplist.Taken, b steplist.Step) bool { return a.ID == b.ID }) {
 			t.Errorf("down for %v: the run takes\n%v, want\n%v", down, got, want)
+		}
+	}
+}
+
+// A greeter sends a message to all servers when it starts.
+type greeter struct {
+	peers    []sim.NodeID
+	greeting sim.Message
+}
+
+func (g *greeter) Start(env sim.Env) {
+	for _, peer := range g.peers {
+		env.Send(peer, g.greeting)
+	}
+}
+
+func (*greeter) Receive(sim.NodeID, sim.Message) {}
+
+func TestSummarySaysHowVersionsWereMixed(t *testing.T) {
+	older := hello{}
+	type hello struct{ Zone, Rack string }
+	newer := hello{Zone: "west"}
+
+	upgrade := func(nodes ...sim.NodeID) faults.Entry {
+		const every = faults.Duration(10 * time.Millisecond)
+		return faults.Entry{At: 200 * time.Millisecond, Fault: faults.Upgrade{Nodes: nodes, Version: 1, Every: every, Grace: 1}}
+	}
+	downtime := faults.Entry{At: 100 * time.Millisecond, For: 300 * time.Millisecond, Fault: faults.Crash{Nodes: []sim.NodeID{1, 2}}}
+	const untested = "; no run had servers with mixed versions, so rolling upgrades were not tested"
+	for name, c := range map[string]struct {
+		servers []string
+		plan    faults.Plan
+		ending  string
+	}{
+		"no upgrade":    {[]string{"a", "b"}, faults.Plan{}, untested},
+		"with downtime": {[]string{"a", "b"}, faults.Plan{downtime, upgrade(1, 2)}, untested},
+		"rolling": {
+			[]string{"a", "b"}, faults.Plan{upgrade(1, 2)},
+			"; 1 run had servers with mixed versions; the conversion between versions dropped hello.Zone (in 1 message)",
+		},
+		"one server":           {[]string{"a"}, faults.Plan{upgrade(1)}, "; 1 run changed the version of the server"},
+		"one server, as it is": {[]string{"a"}, faults.Plan{}, "; no run changed the version of the server, so upgrades were not tested"},
+	} {
+		s := runner.New("greeters", func(w *sim.World) runner.Setup {
+			version := func(m sim.Message) sim.Version {
+				return sim.Version{New: func() sim.Node { return &greeter{w.Servers(), m} }, Messages: []sim.Message{m}}
+			}
+			for _, name := range c.servers {
+				w.AddVersions(name, version(older), version(newer))
+			}
+			return runner.Setup{Span: time.Second}
+		})
+		examined := mustRun(t, s, runner.Config{Plan: c.plan}).Evidence()
+		if !strings.HasSuffix(examined.Summary(), c.ending) {
+			t.Errorf("%s: the summary is %q, want the ending %q", name, examined.Summary(), c.ending)
 		}
 	}
 }

@@ -64,6 +64,8 @@ const (
 	Done              = "runs reached Setup.Done"
 	Answered          = "runs had a message from a server to a client"
 	DamagedWrites     = "runs damaged a write"
+	MixedVersions     = "runs had servers with mixed versions"
+	ChangedVersions   = "runs changed the version of the server"
 	Sabotaged         = "acts of sabotage took effect"
 	ExcusedPanics     = "panics were excused by faults of the disk"
 	ExcusedAssertions = "failed assertions were excused by faults of the disk"
@@ -129,6 +131,8 @@ var singular = map[string]string{
 	OwnChecks:         "run passed a Setup.Check that does not say what it has examined",
 	Done:              "run reached its goal, Setup.Done",
 	DamagedWrites:     "run had an injected fault that tore or lost a write",
+	MixedVersions:     "run had servers with mixed versions",
+	ChangedVersions:   "run changed the version of the server",
 	ExcusedPanics:     "panic was excused by faults of the disk",
 	ExcusedAssertions: "failed assertion was excused by faults of the disk",
 	ExcusedExits:      "possible crash loop was excused by faults of the disk",
@@ -173,7 +177,7 @@ func (i Item) String() string {
 	text := prose.Large(i.Count) + " " + what
 	switch {
 	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.What == CrashedCopies, i.What == FlippedCopies, i.IsTreatment(),
-		i.IsBudget():
+		i.IsBudget(), i.countsVersions():
 		return text
 	case i.AfterFault == 0:
 		return text + " (none after a fault)"
@@ -334,6 +338,7 @@ func (e *Evidence) Summary() string {
 		switch {
 		case item.What == DamagedWrites && item.Count == 0:
 			damaged = append(damaged, "no injected crash tore or lost a write, so torn records were not tested")
+		case item.countsVersions(): // see versionClauses
 		case item.Count == 0, item.What == Answered, item.What == MayEnd, item.What == InvariantRuns, item.countsUses(): // which are only for the judge
 		case item.What == DamagedWrites, strings.HasPrefix(item.What, rested): // which are no checks
 			damaged = append(damaged, item.String())
@@ -351,7 +356,7 @@ func (e *Evidence) Summary() string {
 	default:
 		examined = []string{"only that the system kept running, since no check or assertion of the world was evaluated"}
 	}
-	return strings.Join(slices.Concat(examined, damaged, excused), "; ")
+	return strings.Join(slices.Concat(examined, damaged, e.versionClauses(), excused), "; ")
 }
 
 // StaysUp ends the name of the situation of each program. Saved hunts have these names as keys.
