@@ -135,7 +135,7 @@ func TestServiceKeepsItsVersions(t *testing.T) {
 
 func TestServiceGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/service.md")
-	code := only(t, p.code(), 8)
+	code := only(t, p.code(), 9)
 	start := code[0]
 	if lines := strings.Count(start, "\n"); lines > 20 {
 		t.Errorf("the first test has %d lines", lines)
@@ -149,6 +149,7 @@ func TestServiceGuide(t *testing.T) {
 	for _, block := range code[3:7] {
 		checkExcerpt(t, p, block, test)
 	}
+	checkExcerpt(t, p, code[7], read(t, clone()+"/sim/machinetest/replicas_test.go"))
 
 	// The reference continues with the same examples.
 	web := readPage(t, "docs/reference/web.md")
