@@ -62,7 +62,7 @@ func play(t *testing.T, declare func(*sim.World, speakers), lines ...line) *runn
 		})
 		return scenarios.Setup{Span: 20 * time.Second}
 	})
-	return run(t, s.Inner(), noFaults)
+	return run(t, runner.Unwrap(s), noFaults)
 }
 
 // mustSay checks the verdict of a search with one run that has no violation, and words of its reason or its notes.

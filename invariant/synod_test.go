@@ -125,13 +125,13 @@ func withQuorum(size int, rules ...func(*invariant.Group[*synod])) func(*invaria
 }
 
 func synodOfFive(rules synodRules, declare func(*invariant.Group[*synod])) *runner.Scenario {
-	return scenarios.New("synod", func(w *sim.World) scenarios.Setup {
+	return runner.Unwrap(scenarios.New("synod", func(w *sim.World) scenarios.Setup {
 		for _, name := range []string{"a", "b", "c", "d", "e"} {
 			w.AddNode(name, func() sim.Node { return &synod{synodRules: rules, all: w.Servers()} })
 		}
 		declare(invariant.Of[*synod](w))
 		return scenarios.Setup{Faults: "network", Without: []string{"crash"}, Span: time.Second}
-	}).Inner()
+	}))
 }
 
 func TestRulesForQuorumsTellRightFromWrong(t *testing.T) {

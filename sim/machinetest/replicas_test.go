@@ -62,12 +62,12 @@ func TestReplicasNoticeADoubleVote(t *testing.T) {
 }
 
 func TestSummaryCountsMixedVersionsOfPrograms(t *testing.T) {
-	s := scenarios.New("versions", func(w *sim.World) scenarios.Setup {
+	s := runner.Unwrap(scenarios.New("versions", func(w *sim.World) scenarios.Setup {
 		for _, name := range []string{"a", "b"} {
 			w.Program(name, binary("peer", "count"), binary("peer", "count"))
 		}
 		return scenarios.Setup{Span: time.Second}
-	}).Inner()
+	}))
 	const moment = faults.Duration(100 * time.Millisecond)
 	upgrade := faults.Entry{At: 100 * time.Millisecond, Fault: faults.Upgrade{Nodes: []sim.NodeID{2}, Version: 1, Every: moment, Grace: moment}}
 	for words, plan := range map[string]faults.Plan{"no run had servers with mixed versions": {}, "1 run had servers with mixed versions": {upgrade}} {
