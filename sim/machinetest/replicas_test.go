@@ -69,7 +69,7 @@ func TestSummaryCountsMixedVersionsOfPrograms(t *testing.T) {
 		return scenarios.Setup{Span: time.Second}
 	}))
 	const moment = faults.Duration(100 * time.Millisecond)
-	upgrade := faults.Entry{At: 100 * time.Millisecond, Fault: faults.Upgrade{Nodes: []sim.NodeID{2}, Version: 1, Every: moment, Grace: moment}}
+	upgrade := faults.Entry{At: 100 * time.Millisecond, Fault: faults.Upgrade{Nodes: []sim.NodeID{2}, Version: 1, Every: 2 * moment, Grace: moment}}
 	for words, plan := range map[string]faults.Plan{"no run had servers with mixed versions": {}, "1 run had servers with mixed versions": {upgrade}} {
 		examined := mustRun(t, s, runner.Config{Plan: plan}).Evidence()
 		contains(t, examined.Summary(), words)
