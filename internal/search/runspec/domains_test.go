@@ -13,6 +13,9 @@ import (
 // namesDomain matches the ways in which the code gives a topic its domain.
 var namesDomain = regexp.MustCompile(`(?:NewStream\((?:[^"\n]*, )?|NewTopic\(|\brare\(|\bstream\()"([a-z ]+)"[,)]|: "(network [a-z ]+)"`)
 
+// causeOfFault matches a field of the row of a fault, whose prose may begin like the domain of a link.
+var causeOfFault = regexp.MustCompile(`standsFor: .*`)
+
 func TestDomainsHasAllThatARunCanDraw(t *testing.T) {
 	notOfRuns := []string{"renewal", "objectives"}
 	found := 0
@@ -21,7 +24,8 @@ func TestDomainsHasAllThatARunCanDraw(t *testing.T) {
 			return err
 		}
 		source, err := os.ReadFile(path)
-		for _, match := range namesDomain.FindAllStringSubmatch(string(source), -1) {
+		code := causeOfFault.ReplaceAllString(string(source), "")
+		for _, match := range namesDomain.FindAllStringSubmatch(code, -1) {
 			found++
 			domain := match[1] + match[2]
 			if !slices.Contains(Domains, domain) && !slices.Contains(notOfRuns, domain) {
