@@ -77,8 +77,8 @@ func TestSoftwareSpeaksForItsServer(t *testing.T) {
 	w, server := started(t, func(sim.Env) {})
 	p := &program{installed: 1}
 	server.Software = p
-	if server.HasDamagedDisk() || server.State().Waiting != "a mutex" {
-		t.Errorf("the disk is damaged: %v; the state is %+v", server.HasDamagedDisk(), server.State())
+	if server.HasDamagedDisk() || w.Waiting(1) != "a mutex" {
+		t.Errorf("the disk is damaged: %v; the server waits in %q", server.HasDamagedDisk(), w.Waiting(1))
 	}
 
 	restore := server.Snapshot()
