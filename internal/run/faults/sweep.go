@@ -89,7 +89,8 @@ func (s *sweeper) plans(site *site, passes int) (plans []Plan) {
 			if slices.Contains(a.before, f.op()) {
 				plans = append(plans, s.variants(f, &a, pass.at)...)
 			}
-			if f.After = true; slices.Contains(a.after, f.op()) {
+			f.After = true
+			if slices.Contains(a.after, f.op()) {
 				plans = append(plans, s.variants(f, &a, pass.at)...)
 			}
 		}

@@ -88,7 +88,8 @@ func (pl *planning) sweep(plan faults.Plan, config *Config) error {
 // fault that the profile might have drawn. If the profile makes the run a PCT run, plan notes that in config.
 func (pl *planning) plan(config *Config) (plan faults.Plan, kinds []string, err error) {
 	shape := pl.shape()
-	if plan = config.Plan; plan != nil {
+	if config.Plan != nil {
+		plan = config.Plan
 		if config.LimitPlan {
 			plan = slices.Clone(plan)
 			plan.Sort()

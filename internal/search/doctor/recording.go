@@ -35,7 +35,8 @@ func record(ctx context.Context, s *runner.Scenario, config runner.Config) (*rec
 func newRecording(result *runner.Result) *recording {
 	r := &recording{runHash: result.Hash, events: result.World.Trace().Events, verdict: fmt.Sprint(result.Verdict)}
 	r.natives = host.Of(result.World).Children().Natives
-	if r.machines = result.Inventory().Machines; r.machines {
+	r.machines = result.Inventory().Machines
+	if r.machines {
 		r.maskLogs()
 	}
 	for _, v := range result.Violations {
