@@ -409,7 +409,7 @@ func (p *linuxProgram) print(descriptor int, text []byte) {
 			return
 		}
 		if p.piped == nil || p.host.Trace() != nil && p.piped.Traced(*line) {
-			p.Log("%s", withoutClutter(*line))
+			p.Log("%s", callstack.WithoutClutter(*line))
 		}
 		p.printed.add(*line)
 		*line = (*line)[:0]

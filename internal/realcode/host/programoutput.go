@@ -1,7 +1,6 @@
 package host
 
 import (
-	"bytes"
 	"strings"
 
 	"seedbed.example/internal/core/callstack"
@@ -27,7 +26,7 @@ func (l *lastLines) add(line []byte) {
 // Beginning returns the first few lines, as far as String lacks them.
 func (l *lastLines) Beginning() (lines []string) {
 	for _, line := range l.first[:min(max(l.count-len(l.lines), 0), len(l.first))] {
-		lines = append(lines, string(withoutClutter(line)))
+		lines = append(lines, string(callstack.WithoutClutter(line)))
 	}
 	return lines
 }
@@ -38,7 +37,7 @@ func (l *lastLines) String() string {
 	}
 	lines := []string{"Its last output:"}
 	for i := max(l.count-len(l.lines), 0); i < l.count; i++ {
-		lines = append(lines, string(withoutClutter(l.lines[i%len(l.lines)])))
+		lines = append(lines, string(callstack.WithoutClutter(l.lines[i%len(l.lines)])))
 	}
 	return strings.Join(lines, "\n  ")
 }
@@ -59,30 +58,3 @@ type exitError struct {
 
 // LastOutput is for the reports of package scenarios.
 func (e exitError) LastOutput() string { return e.printed.String() }
-
-// withoutClutter returns a line of output as reports show it. It may return its argument.
-func withoutClutter(line []byte) []byte {
-	return callstack.WithoutSourceDirectories(withoutColors(line))
-}
-
-// withoutColors removes the escape sequences with which a log is colored.
-func withoutColors(line []byte) []byte {
-	const begin = "\x1b["
-	var plain []byte
-	for {
-		before, after, found := bytes.Cut(line, []byte(begin))
-		if !found && plain == nil {
-			return line
-		}
-		plain = append(plain, before...)
-		if !found {
-			return plain
-		}
-		rest, isColor := bytes.CutPrefix(bytes.TrimLeft(after, "0123456789;"), []byte("m"))
-		if isColor {
-			line = rest
-		} else {
-			plain, line = append(plain, begin...), after
-		}
-	}
-}

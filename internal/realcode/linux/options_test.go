@@ -1,4 +1,4 @@
-//go:build linux && (amd64 || arm64)
+//go:build linux && (amd64 || arm64) && (long || slow)
 
 package linux
 
@@ -27,6 +27,6 @@ func TestPageOfOptions(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if text != string(old) {
-		t.Error("docs/reference/linux/sockets.md is stale: run go test ./internal/realcode/linux -run PageOfOptions -rewrite")
+		t.Error("docs/reference/linux/sockets.md is stale: run go test -tags long ./internal/realcode/linux -run PageOfOptions -rewrite")
 	}
 }

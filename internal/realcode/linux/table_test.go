@@ -1,4 +1,4 @@
-//go:build linux && (amd64 || arm64)
+//go:build linux && (amd64 || arm64) && (long || slow)
 
 package linux
 
@@ -65,7 +65,7 @@ func TestPageOfCalls(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if text != string(old) {
-		t.Error("docs/reference/linux/README.md is stale: run go test ./internal/realcode/linux -run PageOfCalls -rewrite")
+		t.Error("docs/reference/linux/README.md is stale: run go test -tags long ./internal/realcode/linux -run PageOfCalls -rewrite")
 	}
 }
 

@@ -1,6 +1,6 @@
 package engine
 
-// Footprint returns the sizes of the engine's data structures.
+// Footprint returns the sizes of the engine's data structures, none of which may grow with the length of a run.
 func Footprint(w *World) map[string]int {
 	sizes := map[string]int{
 		"events queued": cap(w.queue.heap) + cap(w.agenda.heap), "messages in flight": cap(w.inFlight.values),

@@ -1,4 +1,4 @@
-package host
+package callstack
 
 import "testing"
 
@@ -17,7 +17,7 @@ func TestOutputIsShownWithoutClutter(t *testing.T) {
 		"GET /files/main.go":                                          "GET /files/main.go",
 		"open /data/pkg/mod/file: for bob@vendor":                     "open /data/pkg/mod/file: for bob@vendor",
 	} {
-		if got := string(withoutClutter([]byte(line))); got != want {
+		if got := string(WithoutClutter([]byte(line))); got != want {
 			t.Errorf("%q: got %q, want %q", line, got, want)
 		}
 	}
