@@ -61,7 +61,7 @@ func besideGoTest(what, benchmark string) figure {
 var engine = benchmarkTable{
 	header: []string{"operation", "Seedbed", "a bare loop", "ratio"},
 	runs: []benchmarkRun{
-		{dir: "internal/core/engine", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
+		{dir: "internal/core/engine/enginetest", pattern: "^Benchmark(Deliver|ProcessSwitch)(Floor)?$", length: "500ms"},
 		{dir: "internal/core/simdisk", pattern: "^BenchmarkDiskWriteSync(Floor)?$", length: "500ms"},
 		{dir: "protocols/raft", pattern: "^BenchmarkHundredCommitsPerSecond$", length: "500ms"},
 		{dir: "internal/dev/floors", pattern: "^BenchmarkEtcdHundredCommitsPerSecond$", length: "500ms"},
