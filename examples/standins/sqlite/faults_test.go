@@ -4,7 +4,6 @@ import (
 	"database/sql"
 	"fmt"
 	"log"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -33,7 +32,7 @@ func TestCommitsAreLostWithoutFsync(t *testing.T) {
 func TestFailedFsyncsCorrupt(t *testing.T) {
 	recipetest.Violated(t, 2000, func(w *sim.World) scenarios.Setup {
 		setup := world(Open)(w)
-		setup.Without = slices.DeleteFunc(slices.Clone(Without), func(k string) bool { return k == "syncfailure" })
+		setup.Without = []string{"bitrot", "misdirect", "unreadable", "syncignored"} // all of "baddisk" but "syncfailure"
 		return setup
 	}, "^transactions: the database is corrupt")
 }
