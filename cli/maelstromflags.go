@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ func (f *maelstromFlags) define(flags *pflag.FlagSet) {
 	flags.StringVar(&f.distribution, "latency-dist", maelstrom.Distributions[0],
 		"draw that latency from `DISTRIBUTION`: "+strings.Join(maelstrom.Distributions, ", "))
 	flags.StringVar(&f.nemesis, "nemesis", "",
-		"inject `FAULTS`; partition, or outage for one that lasts until the time limit")
+		"inject `FAULTS`, separated by commas: partition, kill, pause, or outage for a partition that lasts until the time limit")
 	flags.Float64Var(&f.interval, "nemesis-interval", 10, "begin or end a fault every `SECONDS` on average")
 	flags.StringVar(&f.topology, "topology", maelstrom.Topologies[0],
 		"offer the nodes of broadcast topology `NAME`: "+strings.Join(maelstrom.Topologies, ", "))
@@ -67,11 +68,8 @@ func (f *maelstromFlags) parameters() (runner.Values, error) {
 		within("max-txn-length", f.txnLength, 1, maelstrom.MaxTxnLength),
 		within("max-writes-per-key", f.writesPerKey, 1, maelstrom.MaxOperations),
 		err)
-	nemesis := "none"
-	for _, kind := range strings.FieldsFunc(f.nemesis, func(r rune) bool { return r == ',' }) {
-		nemesis = strings.TrimSpace(kind)
-		err = errors.Join(err, oneOf("nemesis", nemesis, []string{"partition", "outage"}))
-	}
+	nemesis, unknown := f.nemeses()
+	err = errors.Join(err, unknown)
 	seconds := func(n float64) string { return time.Duration(n * float64(time.Second)).String() }
 	parameters := runner.Values{
 		"workload": f.workload, "nodes": strconv.Itoa(f.nodes), "clients": strconv.Itoa(clients),
@@ -85,6 +83,16 @@ func (f *maelstromFlags) parameters() (runner.Values, error) {
 		parameters["overlap"] = "yes"
 	}
 	return parameters, err
+}
+
+// nemeses returns the value of the parameter "nemesis".
+func (f *maelstromFlags) nemeses() (list string, err error) {
+	given := strings.FieldsFunc(f.nemesis, func(r rune) bool { return r == ',' || r == ' ' })
+	for _, kind := range given {
+		err = errors.Join(err, oneOf("nemesis", kind, maelstrom.Nemeses))
+	}
+	inOrder := slices.DeleteFunc(slices.Clone(maelstrom.Nemeses), func(kind string) bool { return !slices.Contains(given, kind) })
+	return cmp.Or(strings.Join(inOrder, ","), "none"), err
 }
 
 func (f *maelstromFlags) clients() (int, error) {

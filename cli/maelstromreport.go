@@ -104,7 +104,7 @@ func (a *app) printMaelstrom(r *maelstromResult, err error) {
 	a.printer().Block(t.outputs.lines())
 	fmt.Fprintf(a.out, "\n%s in %s, %s simulated, %s, %s\n", runs(r.report.Runs), printer.Duration(r.report.Wall()),
 		printer.Duration(r.report.Simulated), prose.LargeCount(r.report.Operations, "operation"),
-		prose.LargeCount(r.report.Injected[string(faultkind.Partition)]+r.report.Injected[string(faultkind.Ring)], "partition"))
+		nemesisCounts(r.report.Injected))
 	if r.endedByTime() {
 		fmt.Fprintf(a.out, "The time limit of %v has ended the test before %d runs were made. "+
 			"To make all, add --seeds %[2]d.\n", t.length, t.hunt.Seeds)
@@ -198,4 +198,15 @@ func (a *app) printFigures(r *maelstromResult) {
 		lines = append(lines, "The median run "+text+".")
 	}
 	a.printer().Block(lines)
+}
+
+// nemesisCounts returns words such as "3 partitions, 1 kill".
+func nemesisCounts(injected map[string]int) string {
+	text := prose.LargeCount(injected[string(faultkind.Partition)]+injected[string(faultkind.Ring)], "partition")
+	for _, kind := range faultkind.Names(faultkind.Kill, faultkind.Pause) {
+		if injected[kind] > 0 {
+			text += ", " + prose.LargeCount(injected[kind], kind)
+		}
+	}
+	return text
 }

@@ -9,6 +9,9 @@ type Piped struct {
 	// After is when it starts, in nanoseconds of virtual time. Messages that arrive earlier are lost.
 	After int64
 
+	// Restarted returns the lines that the program finds in its input when it starts again after a fault.
+	Restarted func() string
+
 	// Input returns the line for a message that has arrived, with its end.
 	Input func(message any) string
 	// Output is called for each line of the standard output, which is valid only during the call. It returns the

@@ -16,7 +16,7 @@ func (w *Host) AddPiped(name string, p Piped) int {
 	w.check(name, c)
 	binary := w.buildWith(c, p.Race)
 	return int(w.addServer(name, func(a *actor) {
-		n := &pipe{Piped: p}
+		n := &pipe{Piped: p, isRestart: a.pipe != nil}
 		a.pipe = n
 		a.NewTimer(func() { n.start(startBinary(a, c, binary)) }).Reset(time.Duration(p.After))
 	}).ID())
@@ -27,12 +27,18 @@ type pipe struct {
 	Piped
 	program *inChild // nil until it has started
 	begun   []byte   // a line of the standard output without its end
+
+	isRestart bool
 }
 
 func (n *pipe) start(p *inChild) {
 	n.program, p.program, p.piped = p, p, n
 	p.lives.piped = true
-	p.kernel.AddInput("")
+	input := ""
+	if n.isRestart {
+		input = n.Restarted()
+	}
+	p.kernel.AddInput(input)
 	p.call(nil)
 }
 

@@ -2,6 +2,7 @@ package maelstrom
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"seedbed.example/internal/run/faults"
@@ -9,26 +10,109 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-// partitions draws the faults of a run as Jepsen's nemesis does: partitions and their ends take turns, at random
-// intervals of up to twice the mean. The first one begins early, so that every run has one.
-func (c *cluster) partitions() faults.Plan {
+// Nemeses are the kinds of fault that a test can have, in the order in which the parameter "nemesis" lists them.
+var Nemeses = []string{"partition", "kill", "pause", "outage"}
+
+// nemesisValues returns all values of that parameter, with the default first.
+func nemesisValues() []string {
+	lists := []string{}
+	for _, kind := range Nemeses {
+		for _, list := range lists {
+			lists = append(lists, list+","+kind)
+		}
+		lists = append(lists, kind)
+	}
+	return append([]string{"none"}, lists...)
+}
+
+func (c *cluster) hasNemesis(kind string) bool {
+	return slices.Contains(strings.Split(c.values["nemesis"], ","), kind)
+}
+
+// plan draws the faults of a run. Each nemesis acts without regard to the others.
+func (c *cluster) plan() faults.Plan {
 	plan := faults.Plan{}
-	if c.values["nemesis"] == "outage" {
-		return c.outage()
+	if c.hasNemesis("outage") {
+		plan = append(plan, c.outage()...)
 	}
-	if c.values["nemesis"] != "partition" || len(c.nodes) < 2 {
-		return plan
+	if c.hasNemesis("partition") && len(c.nodes) > 1 {
+		plan = append(plan, c.turns("partition", firstOperation, func(d *choice.Stream) []faults.Fault {
+			return []faults.Fault{partition(d, len(c.nodes))}
+		})...)
 	}
-	d, mean := choice.NewStream(c.world.Choices(), "plan", "partition"), c.values.Duration("nemesis-interval")
+
+	// These wait until the nodes have had time to answer their first messages, which nobody repeats.
+	initialized := min(time.Second+10*c.values.Duration("latency"), c.span/2)
+	if c.hasNemesis("kill") {
+		plan = append(plan, c.turns("kill", initialized, func(d *choice.Stream) []faults.Fault {
+			return []faults.Fault{faults.Kill{Nodes: victims(d, len(c.nodes))}}
+		})...)
+	}
+	if c.hasNemesis("pause") {
+		plan = append(plan, c.turns("pause", initialized, func(d *choice.Stream) (pauses []faults.Fault) {
+			for _, node := range victims(d, len(c.nodes)) {
+				pauses = append(pauses, faults.Pause{Node: node})
+			}
+			return pauses
+		})...)
+	}
+	plan.Sort()
+	return plan
+}
+
+// turns draws faults as Jepsen's nemesis does: they and their ends take turns, at random intervals of up to twice the mean.
+// The first one begins early, so that every run has one.
+func (c *cluster) turns(kind string, earliest time.Duration, draw func(*choice.Stream) []faults.Fault) (plan faults.Plan) {
+	d, mean := choice.NewStream(c.world.Choices(), "plan", kind), c.values.Duration("nemesis-interval")
 	between := func(most time.Duration) time.Duration {
 		return max(d.Between(0, most).Truncate(time.Millisecond), time.Millisecond)
 	}
-	for at := firstOperation + between(min(mean, c.span/2)); at < c.span; at += between(2 * mean) {
+	for at := earliest + between(min(mean, c.span/2)); at < c.span; at += between(2 * mean) {
 		length := between(2 * mean)
-		plan = append(plan, faults.Entry{At: at, For: min(length, c.span-at), Fault: partition(d, len(c.nodes))})
+		for _, fault := range draw(d) {
+			plan = append(plan, faults.Entry{At: at, For: min(length, c.span-at), Fault: fault})
+		}
 		at += length
 	}
 	return plan
+}
+
+// victims draws one node, a minority, a majority or all.
+func victims(d *choice.Stream, n int) []sim.NodeID {
+	sizes := []int{1, max((n-1)/2, 1), n/2 + 1, n}
+	size := sizes[d.N(uint64(len(sizes)))]
+	return slices.Sorted(slices.Values(shuffled(d, n)[:size]))
+}
+
+// shuffled returns the addresses of n nodes in a random order.
+func shuffled(d *choice.Stream, n int) []sim.NodeID {
+	nodes := make([]sim.NodeID, n)
+	for i := range nodes {
+		j := i - int(d.N(uint64(i+1)))
+		nodes[i], nodes[j] = nodes[j], sim.NodeID(i+1)
+	}
+	return nodes
+}
+
+// restarted returns the first input of a node that starts again after a kill. As in Maelstrom, that is only init. Nobody waits
+// for the answer.
+func (c *cluster) restarted(node string) string {
+	delete(c.unread, node)
+	c.deafUntil[node] = c.world.Now() + lastStart // which is the time that init has at the first start
+	m := newMessage("c0", node, "init", fields{"msg_id": 0, "node_id": node, "node_ids": c.nodes})
+	c.route(m)
+	return m.line()
+}
+
+// received returns the lines that a node can read now that a message has arrived. One that has just started again gets only
+// the answers of services, which its handler of init may need.
+func (c *cluster) received(node string, m *message) string {
+	sender := int(c.addresses[m.src])
+	isOfService := len(c.nodes) < sender && sender <= c.servers
+	if c.world.Now() < c.deafUntil[node] && !isOfService {
+		return ""
+	}
+	return c.input(node, m)
 }
 
 // outage cuts all nodes off from each other, from after the first operations until the time limit. It outlasts nodes
@@ -47,11 +131,7 @@ func (c *cluster) outage() faults.Plan {
 
 // partition draws one of Jepsen's shapes: one node, less than a third or less than half against the rest, or a ring.
 func partition(d *choice.Stream, n int) faults.Fault {
-	nodes := make([]sim.NodeID, n)
-	for i := range nodes {
-		j := i - int(d.N(uint64(i+1)))
-		nodes[i], nodes[j] = nodes[j], sim.NodeID(i+1)
-	}
+	nodes := shuffled(d, n)
 	shape := d.N(4)
 	if shape == 3 && n > 3 {
 		return faults.Ring{Nodes: nodes}

@@ -36,3 +36,17 @@ func TestOverlapAndOutagesFailOnlyWrongSolutions(t *testing.T) {
 		t.Errorf("a node that never tries again: %s %v", r.Verdict, r.Violations)
 	}
 }
+
+func TestKilledNodesGetInitAgainAndPausedOnesKeepTheirState(t *testing.T) {
+	const often = " nemesis-interval=2s span=30s operations=300"
+	r := run(t, hunt(t, "unique-ids", "", "nemesis=kill"+often), 0, false)
+	if r.Verdict != checkers.Violated || !strings.Contains(r.Violations[0].Message, `"n`) {
+		t.Errorf("IDs from a counter in memory: got %s %v, want one of a named node twice", r.Verdict, r.Violations)
+	}
+	for workload, nemesis := range map[string]string{"unique-ids": "pause", "lin-kv": "partition,kill,pause"} {
+		r := run(t, hunt(t, workload, "", "nemesis="+nemesis+often), 0, false)
+		if r.Verdict != checkers.Holds || r.Injected["pause"] == 0 {
+			t.Errorf("%s with %s: got %s %v after %v", workload, nemesis, r.Verdict, r.Violations, r.Injected)
+		}
+	}
+}

@@ -57,7 +57,7 @@ func Scenario(parameters runner.Values) (*runner.Scenario, error) {
 			runner.Duration("span", "", time.Minute, 2*firstOperation, MaxTimeLimit),
 			runner.Duration("latency", "", 0, 0, MaxLatency),
 			runner.OneOf("latency-dist", "", Distributions...),
-			runner.OneOf("nemesis", "", "none", "partition", "outage"),
+			runner.OneOf("nemesis", "", nemesisValues()...),
 			runner.Duration("nemesis-interval", "", 10*time.Second, time.Millisecond, MaxTimeLimit),
 			runner.OneOf("topology", "", Topologies...),
 			runner.Int("key-count", "", 10, 1, MaxKeys),
