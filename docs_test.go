@@ -120,7 +120,7 @@ func TestManualIsShort(t *testing.T) {
 }
 
 func TestAllPagesTogetherAreShort(t *testing.T) {
-	for dir, most := range map[string]int{"docs": 72_000, "docs/reference": 33_000} {
+	for dir, most := range map[string]int{"docs": 73_000, "docs/reference": 33_500} {
 		words := 0
 		err := filepath.WalkDir(dir, func(page string, _ fs.DirEntry, err error) error {
 			if filepath.Ext(page) == ".md" {

@@ -84,7 +84,8 @@ func (s *Scenario) Shape(config Config) (shape faults.Shape, ok bool) {
 // docs/reference/repetitions.md lists the reasons to repeat a run.
 //
 // Config{Seed: n} is the run that go test and the command make of seed n, unless they are given a strategy. If the test or
-// the command line sets parameters, give them to Config.Parameters too. Run does not shrink or save a failure.
+// the command line sets parameters, give them to Config.Parameters too. The search may choose some, such as the span, so
+// to run the Plan of a result again, give its Values as the Parameters. Run does not shrink or save a failure.
 //
 // Run returns an error if the run is impossible or the test misuses Seedbed, and the error of ctx if ctx ends before
 // there is a verdict. What goes wrong in the system under test, panics included, is a violation in the result.

@@ -114,7 +114,7 @@ func TestStylesFindBugsOfASmallLog(t *testing.T) {
 }
 
 func TestStyleInterruptsARewriteInPlace(t *testing.T) {
-	const interruptedSavesStyle = 7
+	const interruptedSavesStyle = 29
 	calls := putAndList
 	calls.Survives = "kill"
 	for temporary, want := range map[string]string{"/names": "lost creation", "/new": "holds"} {

@@ -23,10 +23,10 @@ import (
 
 // The answers to the choice of a style.
 const (
-	outageStyle       = 1
-	shortWritesStyle  = 3
-	tornWritesStyle   = 5
-	failingReadsStyle = 6
+	outageStyle       = 21
+	shortWritesStyle  = 25
+	tornWritesStyle   = 27
+	failingReadsStyle = 28
 )
 
 // inStyle returns a run of the default search that has a style.

@@ -47,6 +47,7 @@ const (
 	React       ID = "react"
 	ClientPause ID = "clientpause"
 	ClientCrash ID = "clientcrash"
+	ClientDeath ID = "clientdeath"
 	Refuse      ID = "refuse"
 	Pause       ID = "pause"
 	Preempt     ID = "preempt"
@@ -71,6 +72,8 @@ const (
 // Faults of disks.
 const (
 	DiskSlow    ID = "diskslow"
+	DiskHang    ID = "diskhang"
+	EmptyDisk   ID = "emptydisk"
 	SyncFailure ID = "syncfailure"
 	SyncIgnored ID = "syncignored"
 	DiskFull    ID = "diskfull"
@@ -98,6 +101,8 @@ const (
 	LongValues ID = "longvalues"
 	Steady     ID = "steady"
 	Cue        ID = "cue"
+	HotKey     ID = "hotkey"
+	Audit      ID = "audit"
 )
 
 // BadDisk is no kind. In a list of kinds to exclude it stands for [BadDiskKinds], and says that a system trusts its disk.

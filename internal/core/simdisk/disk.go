@@ -27,6 +27,9 @@ type Disk struct {
 	onFailure  func(class opkind.ID) // see OnFailure
 	clock      func() time.Duration  // may be nil
 
+	hangsUntil time.Duration // see Hang
+	onHang     func()
+
 	root   *Inode
 	inodes uint64 // number of inodes so far
 	moves  int    // number of times that paths have changed
@@ -128,8 +131,24 @@ func (d *Disk) subject(file string) *subject {
 	return s
 }
 
-// spend blocks for the latency of an operation.
+// Hang keeps the writes and syncs that begin from now on waiting until a time on the clock of the disk, and calls hit for each.
+// Reads go on, as those from the page cache do.
+func (d *Disk) Hang(until time.Duration, hit func()) { d.hangsUntil, d.onHang = until, hit }
+
+// HangsUntil returns the time of the last call of [Disk.Hang].
+func (d *Disk) HangsUntil() time.Duration { return d.hangsUntil }
+
+// spend blocks for as long as a write or a sync takes.
 func (d *Disk) spend(s *subject, l storage.Latency) {
+	if d.hangsUntil > 0 && d.clock() < d.hangsUntil {
+		d.onHang()
+		l.Min += d.hangsUntil - d.clock()
+	}
+	d.spendLatency(s, l)
+}
+
+// spendLatency blocks for the latency of an operation.
+func (d *Disk) spendLatency(s *subject, l storage.Latency) {
 	d.operations++
 	took := l.Min
 	if l.Extra > 0 {

@@ -154,7 +154,7 @@ func (n *Inode) Truncate(size int64) error { return n.disk.truncate(n, n.subject
 type meter interface{ CountWrite(bytes int) }
 
 func (d *Disk) read(n *Inode, s *subject, p []byte, offset int64) (int, error) {
-	d.spend(s, d.conditions.ReadLatency)
+	d.spendLatency(s, d.conditions.ReadLatency)
 	if offset >= int64(n.size) {
 		d.report(opkind.Read, s.name, 0, io.EOF)
 		return 0, io.EOF

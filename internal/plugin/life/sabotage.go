@@ -30,10 +30,15 @@ func (s *Server) KeepsData() bool {
 // Reboot crashes the server and starts it again. It calls whileOff in between.
 func (s *Server) Reboot(whileOff func()) {
 	w := s.actor.World()
-	engine.Attached[table](w).interceptStarts()
-	s.whileOff = whileOff
+	s.BeforeNextStart(whileOff)
 	w.Crash(s.actor.ID())
 	w.Restart(s.actor.ID())
+}
+
+// BeforeNextStart arranges that whileOff is called when the server is about to start after its next crash.
+func (s *Server) BeforeNextStart(whileOff func()) {
+	engine.Attached[table](s.actor.World()).interceptStarts()
+	s.whileOff = whileOff
 }
 
 // Retire crashes the server, after which nothing starts it again.

@@ -17,7 +17,7 @@ func SetCost(w *engine.World, id engine.NodeID, cost time.Duration, kinds []stri
 		if e.Actor != server {
 			return false
 		}
-		if !isForKernel(e.Packet.Message) && (len(kinds) == 0 || slices.ContainsFunc(kinds, e.Packet.Kind.Both().Is)) {
+		if !IsForKernel(e.Packet.Message) && (len(kinds) == 0 || slices.ContainsFunc(kinds, e.Packet.Kind.Both().Is)) {
 			server.Charge(cost)
 		}
 		return false

@@ -67,7 +67,7 @@ func (x *Examination) noteAnswer(sender *engine.Actor, p *engine.Packet) {
 	if sender.Client != 0 || x.world.Client(p.To) == 0 {
 		return
 	}
-	if !isForKernel(p.Message) {
+	if !IsForKernel(p.Message) {
 		x.answered = true
 		x.stopAnswers()
 	}

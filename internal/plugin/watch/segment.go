@@ -7,8 +7,8 @@ type segment interface {
 	IsEmptySegment() bool
 }
 
-// isForKernel reports whether a message is a segment without data, such as an acknowledgment, which no program gets.
-func isForKernel(m engine.Message) bool {
+// IsForKernel reports whether a message is a segment without data, such as an acknowledgment, which no program gets.
+func IsForKernel(m engine.Message) bool {
 	s, isSegment := m.(segment)
 	return isSegment && s.IsEmptySegment()
 }

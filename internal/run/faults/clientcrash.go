@@ -2,12 +2,10 @@ package faults
 
 import (
 	"slices"
-	"strconv"
 	"time"
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/faultkind"
-	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/sim/choice"
 )
 
@@ -55,20 +53,19 @@ func (r *rule) crashInOperations() (heal func()) {
 	w := r.in.world
 	draws := make(map[string]*choice.Stream)
 	for _, name := range r.Clients {
-		draws[name] = choice.NewStream(w.Choices(), watch.StrikeDomain, string(r.Then)+" "+strconv.Itoa(r.Pick)+": "+name)
+		draws[name] = r.newDraw(": " + name)
 	}
 	return w.Intercept(engine.Invoked, engine.InterceptorFunc(func(e engine.Event) bool {
 		draw := draws[e.Actor.Name]
 		if draw == nil {
 			return false
 		}
-		answer := draw.N(uint64(choice.Always))
-		if answer == 0 || answer < uint64(choice.Always-r.Rate) {
+		o := r.occasionBy(draw)
+		if o == nil {
 			return false
 		}
 		// The delays range from a part of the client's own sync to a few round trips.
 		const steps = 64
-		o := occasion{rule: r, dice: dice{seed: choice.Seed(answer)}}
 		longest := 4 * roundTrips >> o.dice.roll(6)
 		delay := longest / steps * time.Duration(o.dice.roll(steps))
 		r.strikeAt(Entry{soon(e.Actor.LocalNow() + delay), o.length(), ClientCrash{e.Actor.Name}})

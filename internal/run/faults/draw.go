@@ -20,6 +20,10 @@ type draw struct {
 	tempo   time.Duration // one of tempos
 	index   int           // the element of generator.each that the fault is for, or the node whose turn it is, from 0
 	badDisk sim.NodeID    // the only node whose synced data may be damaged: no protocol survives more
+
+	// [Allowance.DrawCluster] sets these, since the span of its shape only gives the lengths.
+	cluster []sim.NodeID  // the servers to strike
+	until   time.Duration // the end of the fault phase
 }
 
 // length draws how long a fault lasts: mostly a few election timeouts,

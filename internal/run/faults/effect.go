@@ -73,7 +73,7 @@ func (in *Injector) Occurred() (kinds []faultkind.ID) {
 			kinds = append(kinds, f.then())
 		case Point:
 			kinds = append(kinds, f.then())
-		case React, Buggify, LongValues, Steady, Cue: // the first two are counted by their strikes, and the others harm nothing
+		case React, Buggify, LongValues, Steady, Cue, HotKey, Audit: // the first two are counted by their strikes, and the others harm nothing
 		default:
 			kinds = append(kinds, KindOf(f))
 		}

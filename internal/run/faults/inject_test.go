@@ -343,6 +343,16 @@ var effects = map[string]effect{
 		fault: faults.DiskSlow{Node: 2, By: faults.Duration(5 * time.Millisecond)}, off: faults.DiskSlow{Node: 2},
 		shows: func(c *probes, s int) bool { return c.at(2, s).slowest > time.Millisecond },
 	},
+	"diskhang": {
+		fault: faults.DiskHang{Node: 2},
+		shows: func(c *probes, s int) bool { return c.at(2, s).ticks < 5 && c.at(1, s).ticks > 90 },
+	},
+	"emptydisk": {
+		fault: faults.EmptyDisk{Node: 2},
+		shows: func(c *probes, s int) bool { // at the end, its file has only the last second
+			return s == 1 && c.at(2, s).ticks < 5 && c.wrote[2] < c.wrote[1]/2
+		},
+	},
 	"syncfailure": {
 		fault: faults.SyncFailure{Node: 2, Rate: 50 * choice.Percent}, off: faults.SyncFailure{Node: 2},
 		shows: func(c *probes, s int) bool { return c.at(2, s).syncErrs > 3 },
@@ -409,7 +419,7 @@ func TestFaultsHaveTheirEffectWhileTheyLast(t *testing.T) {
 			kind.ID == "api" || kind.ID == "slowstart" || kind.ID == "action" || kind.ID == "outage" || kind.ID == "longvalues" {
 			continue // they need programs: see package machinetest
 		}
-		if kind.ID == "steady" || kind.ID == "cue" {
+		if kind.ID == "steady" || kind.ID == "cue" || kind.ID == "hotkey" || kind.ID == "audit" || kind.ID == "clientdeath" {
 			continue // they need a workload: see package scenarios
 		}
 		if kind.ID == "newaddress" || kind.ID == "nxdomain" || kind.ID == "blackhole" {

@@ -75,6 +75,7 @@ var table = []Fault{
 	React{},
 	ClientPause{},
 	ClientCrash{},
+	ClientDeath{},
 	Refuse{},
 	Pause{},
 	Preempt{},
@@ -93,6 +94,7 @@ var table = []Fault{
 	ClockFreeze{},
 
 	DiskSlow{},
+	DiskHang{},
 	SyncFailure{},
 	SyncIgnored{},
 	DiskFull{},
@@ -103,6 +105,7 @@ var table = []Fault{
 	Unreadable{},
 	Misdirect{},
 	PowerLoss{},
+	EmptyDisk{},
 
 	DBCommit{},
 	DBSlow{},
@@ -114,6 +117,8 @@ var table = []Fault{
 	LongValues{},
 	Steady{},
 	Cue{},
+	HotKey{},
+	Audit{},
 }
 
 // These are made from the table. Nothing ranges over the maps.

@@ -23,21 +23,21 @@ var timedNodeStyles = []style{
 }
 
 var nodeStyles = []reactStyle{
-	{"leaders", 11, ThenPartition, 2, varied(leadersStyle), [][]generator{{lightJitter}, clockGenerators}},
-	{"cuts", 3, ThenPartition, 2, varied(cutsStyle), [][]generator{{lightJitter}, clockGenerators}},
-	{"quorums", 6, ThenRepartition, 2, varied(quorumsStyle), [][]generator{clockGenerators}},
-	{"bridges", 4, ThenPartition, 2, bridgesStyle, [][]generator{clockGenerators}},
-	{"links", 4, ThenSever, 2, linksStyle, nil},
-	{"silences", 3, ThenSilence, 2, silencesStyle, nil},
-	{"sleepers", 11, ThenNap, 2, sleepersStyle, nil},
-	{"amnesia", 9, ThenOutlive, 2, varied(amnesiaStyle), nil},
-	{"restarts", 4, ThenRestart, 1, varied(restartsStyle), [][]generator{{heavyJitter}, diskGenerators}},
-	{"receivers", 6, ThenReceiver, 2, receiversStyle, nil},
-	{"disks", 8, ThenTear, 1, disksStyle, [][]generator{diskGenerators}},
-	{"fates", 2, ThenDelay, 1, varied(fatesStyle), [][]generator{{heavyJitter}, clockGenerators}},
-	{"stragglers", 2, ThenDelay, 1, varied(stragglersStyle), [][]generator{clockGenerators}},
-	{"latecomers", 3, ThenOvertake, 1, latecomersStyle, nil},
-	{"rounds", 5, ThenHide, 3, roundsStyle, nil},
+	{"leaders", 11, ThenPartition, 2, varied(leadersStyle), [][]generator{{lightJitter}, clockGenerators}, nil},
+	*Depositions,
+	{"quorums", 6, ThenRepartition, 2, varied(quorumsStyle), [][]generator{clockGenerators}, nil},
+	{"bridges", 4, ThenPartition, 2, bridgesStyle, [][]generator{clockGenerators}, nil},
+	{"links", 4, ThenSever, 2, linksStyle, nil, nil},
+	{"silences", 3, ThenSilence, 2, silencesStyle, nil, nil},
+	{"sleepers", 11, ThenNap, 2, sleepersStyle, nil, nil},
+	{"amnesia", 9, ThenOutlive, 2, varied(amnesiaStyle), nil, nil},
+	{"restarts", 4, ThenRestart, 1, varied(restartsStyle), [][]generator{{heavyJitter}, diskGenerators}, nil},
+	{"receivers", 6, ThenReceiver, 2, receiversStyle, nil, nil},
+	{"disks", 8, ThenTear, 1, disksStyle, [][]generator{diskGenerators}, nil},
+	*Splits,
+	{"stragglers", 2, ThenDelay, 1, varied(stragglersStyle), [][]generator{clockGenerators}, nil},
+	{"latecomers", 3, ThenOvertake, 1, latecomersStyle, nil, nil},
+	{"rounds", 5, ThenHide, 3, roundsStyle, nil, nil},
 }
 
 // pivots gets a fifth of all runs, since its bugs need the longest chains of faults.
@@ -73,9 +73,13 @@ func (a *Allowance) pickForNodes(source choice.Source) (p Profile, mode choice.M
 	return p, mode
 }
 
-// Complete adds the faults to a drawn plan that the profile "mix" gives a few runs of nodes, whatever their styles are.
+// Complete adds the faults to a drawn plan that the profile "mix" gives a few runs, whatever their styles are.
 func (a Allowance) Complete(plan Plan, source choice.Source) Plan {
-	if !a.profile.mix || a.shape.Connections { // TCP refuses calls by itself, and lets no server send that can't hear
+	if !a.profile.mix {
+		return plan
+	}
+	plan = a.withRewinds(plan, source)
+	if a.shape.Connections { // TCP refuses calls by itself, and lets no server send that can't hear
 		return plan
 	}
 	return a.withDeafLeader(a.withRefusals(plan, source), source)
@@ -102,7 +106,7 @@ func (s *reactStyle) profile(d *choice.Stream) Profile {
 	if s.needs == ThenPivot {
 		generators = []generator{reacting(rules), crashes, cuedPace, lastWriteRots}
 	}
-	generators = append(generators, upgrades)
+	generators = slices.Concat(generators, s.timed, []generator{upgrades})
 	return Profile{ID: profileReact, Summary: s.name, generators: append(generators, s.drawExtras(d)...)}
 }
 

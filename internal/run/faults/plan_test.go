@@ -322,7 +322,7 @@ func TestWithAllNodesNamesIsolatedNodes(t *testing.T) {
 
 func TestKindsAndParametersAreDocumented(t *testing.T) {
 	for _, kind := range faults.Kinds() {
-		if kind.Summary == "" || kind.StandsFor == "" || len(kind.Parameters) == 0 && kind.ID != "ordered" && kind.ID != "refuse" {
+		if kind.Summary == "" || kind.StandsFor == "" || len(kind.Parameters) == 0 && kind.ID != "ordered" && kind.ID != "refuse" && kind.ID != "hotkey" {
 			t.Errorf("%+v has an empty field", kind)
 		}
 		for _, p := range kind.Parameters {

@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -49,6 +50,10 @@ import (
 //   - "strand" cuts off the node too, and lets the operator begin an [Action] at that moment.
 //   - "clientpause" or "clientcut" of the client that sends or gets the message.
 //   - "clientcrash" of one of the Clients, soon after it has invoked an operation. Rate is the share of those operations.
+//   - "depose" cuts off the server that has answered a client, until another one answers. "blackout" crashes all Nodes after
+//     an answer, and starts its server later by the time Lately. Rate is the share of the operations that succeed.
+//   - "doubt" cuts off one of the Clients when it repeats a request that a server has taken and not answered.
+//   - "rewind" sets a wall clock back, so that it shows at a message or timer what it has shown at an earlier one.
 //   - With Disks: "kill", "writeerror", "readerror", "syncfailure", "diskfull", "reset" or "stall" at the operation.
 //   - With Disks, and followed by a crash after some more writes: "tear" crashes a node just after a write to several
 //     sectors, which needs a [PowerLoss] that tears. "shortwrite" fills the disk in the middle of a write, and "failwrite"
@@ -71,7 +76,7 @@ type React struct {
 	Timeout Duration       `json:"timeout,omitempty" doc:"the timeout that lately and lasts are meant for; they are scaled if the timers of the servers show another one" range:"1ms..876000h"`
 	Zones   [][]sim.NodeID `json:"zones,omitempty" doc:"groups of servers that are struck together"`
 	Sides   bool           `json:"sides,omitempty" doc:"whether each client reaches only one side of its partitions"`
-	Clients []string       `json:"clients,omitempty" doc:"the clients that the reaction clientcrash may crash"`
+	Clients []string       `json:"clients,omitempty" doc:"the clients that the reactions clientcrash and doubt may strike"`
 }
 
 func (React) row() row {
@@ -100,6 +105,10 @@ func (f React) String() string {
 		return fmt.Sprintf("buggify %v of the alternatives at %v", f.Share, f.Rate)
 	case ThenClientCrash:
 		return fmt.Sprintf("crash %s, for up to %v, in %v of the operations", strings.Join(f.Clients, " or "), f.Lasts, f.Rate)
+	case ThenDepose, ThenBlackout:
+		return fmt.Sprintf("%s, for up to %v, after %v of the operations that succeed", what, f.Lasts, f.Rate)
+	case ThenDoubt, ThenRewind:
+		return fmt.Sprintf("%s, for up to %v", what, f.Lasts)
 	case ThenDeafen:
 		return fmt.Sprintf("%s, for %v, after watching for %v", what, f.Lasts, f.Lately)
 	case ThenLoss, ThenMiss, ThenHide, ThenPivot, ThenTopple, ThenTear, ThenShortWrite, ThenFailWrite, ThenUnsync, ThenRestart,
@@ -191,6 +200,14 @@ func (f React) inject(in *Injector) func() {
 		return r.takeAlternatives()
 	case ThenClientCrash:
 		return r.crashInOperations()
+	case ThenDepose:
+		return r.deposeLeaders()
+	case ThenBlackout:
+		return r.blackOut()
+	case ThenDoubt:
+		return r.loseRetries()
+	case ThenRewind:
+		return r.rewindClocks()
 	}
 	in.reactor.add(r)
 	return func() { in.reactor.remove(r) }
@@ -213,6 +230,21 @@ type rule struct {
 	sleeper sleeper
 	rounds  rounds
 	harmed  []harmedLog
+}
+
+// newDraw returns the choices of a rule that finds its occasions by itself, and not through the reactor.
+func (r *rule) newDraw(subject string) *choice.Stream {
+	return choice.NewStream(r.in.world.Choices(), watch.StrikeDomain, string(r.Then)+" "+strconv.Itoa(r.Pick)+subject)
+}
+
+// occasionBy makes the next of those choices. It returns nil unless the rule is to strike now.
+func (r *rule) occasionBy(draw *choice.Stream) *occasion {
+	// One answer decides all about a strike, so that shrinking keeps or removes it as a whole.
+	answer := draw.N(uint64(choice.Always))
+	if answer == 0 || answer < uint64(choice.Always-r.Rate) {
+		return nil
+	}
+	return &occasion{rule: r, dice: dice{seed: choice.Seed(answer)}}
 }
 
 // aimsAt reports whether a name is among those that the rule has picked. That is a part of the plan, so that the same

@@ -40,6 +40,7 @@ func atCall(name Reaction, text string, operations []opkind.ID, needs ...faultki
 func (f React) harmful() bool {
 	harmful := []faultkind.ID{
 		faultkind.Crash, faultkind.Kill, faultkind.WriteError, faultkind.ReadError, faultkind.SyncFailure, faultkind.DiskFull,
+		faultkind.ClockJump,
 	}
 	return slices.ContainsFunc(harmful, f.injects)
 }

@@ -15,6 +15,7 @@ type reactStyle struct {
 	servers int      // how many it needs
 	rules   func(d *draw) []React
 	extras  [][]generator // each is added to half of its runs
+	timed   []generator   // are added to all
 }
 
 // leadersStyle cuts off each new leader before it can finish what it has begun.
@@ -29,18 +30,6 @@ func leadersStyle(d *draw) []React {
 	}
 	if d.N(2) == 1 {
 		rules = append(rules, d.lateMessages(ThenHold))
-	}
-	return rules
-}
-
-// cutsStyle cuts off whoever reaches certain steps of the protocol, again and again.
-func cutsStyle(d *draw) []React {
-	rules := []React{d.react(among(d, ThenPartition, ThenPartition, ThenPartition, ThenBridge, ThenOneWay))}
-	if d.N(4) > 0 {
-		rules = append(rules, d.inLulls(ThenPartition, 8<<d.N(3)))
-	}
-	if d.N(2) == 1 {
-		rules = append(rules, d.react(among(d, ThenHold, ThenDelay, ThenRestart)))
 	}
 	return rules
 }
@@ -84,19 +73,6 @@ func restartsStyle(d *draw) []React {
 	}
 	if d.N(2) == 1 {
 		rules = append(rules, d.inLulls(ThenPartition, 16))
-	}
-	return rules
-}
-
-// fatesStyle makes some types of message slow, repeated or lossy.
-func fatesStyle(d *draw) (rules []React) {
-	for range 1 + d.N(2) {
-		f := d.react(among(d, ThenDelay, ThenHold, ThenDuplicate, ThenDuplicate, ThenLoss))
-		f.On, f.Lasts = OnAll, d.partOfSpan(4<<d.N(5))
-		rules = append(rules, f)
-	}
-	if d.N(2) == 1 {
-		rules = append(rules, d.inLulls(ThenPartition, 24))
 	}
 	return rules
 }

@@ -64,7 +64,7 @@ type row struct {
 	notesHits bool // each thing that it hits is noted with NoteEffect under its id, and reports show those notes
 
 	// worst returns its worst fault for one of three servers. TestClustersRecoverFromTheWorstFaults checks that nothing is
-	// left of that when the faults have ended. It is required unless profiles of nodes never draw the kind, or it damages data.
+	// left of that when the faults have ended. It is required unless profiles of nodes never draw the kind, or it destroys data.
 	worst func(node sim.NodeID, s Shape) Fault
 }
 

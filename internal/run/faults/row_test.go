@@ -62,7 +62,7 @@ func TestRowsAreComplete(t *testing.T) {
 		require(g.make == nil || k.drawnBy != "" || g.max > 0 || g.each != nil || g.series != nil || k.id == faultkind.Rollback,
 			"a generator with max, each or series, without which it draws nothing")
 		isForNodes := g.make != nil && g.needs == nil
-		require(!isForNodes || k.damagesData || k.worst != nil, "the function worst")
+		require(!isForNodes || k.damagesData || k.id == faultkind.EmptyDisk || k.worst != nil, "the function worst")
 		require(!k.takesDown && !k.damagesData || k.victims >= 0, "its victims in a field Node or Nodes")
 		_, changesClocks := k.sample.(clockChanger)
 		require(k.family != Clocks || changesClocks, "the method clockError")

@@ -7,7 +7,7 @@ import (
 )
 
 // A test asks that things outlast its span, and the settle period and the outages that it states. All further time is
-// Seedbed's: the default rest, a drawn outage, a fault that waits for late work, the time by which pauses, stops and other
+// Seedbed's: the default rest, a longer span, a drawn outage, a fault that waits for late work, the time by which pauses, stops and other
 // faults delay the checks, what a wait has beyond [Setup.Bound], and what wrong clocks add to an age. This file finds that
 // time by subtraction, so a new kind of wait needs no line here.
 
@@ -32,6 +32,9 @@ func (e *expiry) ageAt(t time.Duration) age {
 	spanEnd := e.phases.faultsEnd
 	if e.overtime.lasted > 0 {
 		spanEnd = e.overtime.began
+	}
+	if e.setup.Span > e.askedSpan { // the search has lengthened it
+		spanEnd = e.phases.origin + e.askedSpan
 	}
 	a := age{span: spanEnd - e.phases.origin, afterRest: e.rest.over && t > e.rest.began}
 

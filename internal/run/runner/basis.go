@@ -34,6 +34,12 @@ func (b *basis) choosesFaults() bool {
 	return b.drawsPlan && b.setup.ownPlan == nil && b.config.Steps == nil && b.around.Script == nil
 }
 
+// isDefaultSearch reports whether the profile "mix" draws the plan.
+func (b *basis) isDefaultSearch() bool {
+	isSteered := b.followsList() || b.around.Script != nil || b.config.Script != nil
+	return b.drawsPlan && b.setup.ownPlan == nil && !isSteered && b.setup.profile() == faults.ProfileMix && len(b.servers) > 0
+}
+
 // followsList reports whether a list of steps decides the fault phase.
 func (b *basis) followsList() bool { return b.steps != nil && !b.steps.Observe }
 

@@ -38,6 +38,12 @@ func (c *cluster) dependencies() (needed, others []sim.NodeID) {
 	return needed, slices.DeleteFunc(slices.Clone(c.servers), isNeeded)
 }
 
+// underTest returns the servers that run the code of the test, and that faults may end.
+func (c *cluster) underTest() []sim.NodeID {
+	given := ability.Among(c.world, c.servers, ability.Commit|ability.StandIn|ability.Stock)
+	return except(c.servers, append(given, c.setup.Reliable...)...)
+}
+
 // onlyStock reports whether there is no server to which faults could react.
 func (c *cluster) onlyStock() bool {
 	return len(ability.Among(c.world, c.servers, ability.Stock)) == len(c.servers)

@@ -37,6 +37,10 @@ type Config struct {
 	// [Setup.Faults]. All public ways to run a scenario set it. Strategies and stored runs may leave it out.
 	Mixed bool
 
+	// Drawn has the parameters that the search has drawn with a plan, such as a longer span. [Result.Config] has them, so
+	// that the same configuration with a Plan has those sizes too. Parameters take precedence.
+	Drawn Values `json:"-"`
+
 	// WithoutC has the import paths of programs that are built without cgo if they can be. A saved run keeps its builds so.
 	WithoutC []string
 

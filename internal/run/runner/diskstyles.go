@@ -128,7 +128,7 @@ func (pl *planning) withLongValues(plan faults.Plan) faults.Plan {
 	if !has(faults.ThenTear) && !has(faults.ThenShortWrite) {
 		return plan
 	}
-	p := planner{Stream: choice.NewStream(pl.source, "plan", "long values"), setup: &pl.setup, allowed: pl.allowance()}
+	p := planner{Stream: choice.NewStream(pl.source, "plan", "long values"), basis: pl.basis, allowed: pl.allowance()}
 	if p.N(2) == 0 && !has(faults.ThenShortWrite) {
 		return plan
 	}

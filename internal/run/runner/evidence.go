@@ -51,7 +51,12 @@ func (r *run) evidence() evidence.Evidence {
 		all.AddSlowdown(storm)
 	}
 	all.Finished = len(w.Clients()) > 0 && r.progress.clientsFinished()
-	all.ShortSpan = r.shortSpan()
+	short := r.shortSpan()
+	if short.Runs > 0 && r.planning.mayLengthenSpan() { // then the test needs no advice
+		r.wantedSpan = short.Wanted
+	} else {
+		all.ShortSpan = short
+	}
 	all.LateWork = r.lateWork.evidence()
 	r.countUses(&all)
 	if ability.Any(r.world, ability.CallSystem) {

@@ -12,7 +12,7 @@ import (
 // outage makes one server unavailable for minutes, which is when clients of real services give up.
 func (p *planner) outage() faults.Plan {
 	alone := p.shape.Nodes == 1 && p.setup.readyMade() // no code of the test would wait for the server
-	if !p.allowsOvertime() || alone {
+	if !p.allowsOvertime(p.allowed) || alone {
 		return nil
 	}
 	var possible []faults.Outage
@@ -29,8 +29,8 @@ func (p *planner) outage() faults.Plan {
 }
 
 // allowsOvertime reports whether the test leaves it to the search to make the fault phase longer.
-func (p *planner) allowsOvertime() bool {
-	return !p.setup.spanIsSet && p.setup.Bound >= defaultBound && !p.allowed.Excludes(faultkind.Outage)
+func (b *basis) allowsOvertime(allowed faults.Allowance) bool {
+	return !b.setup.spanIsSet && b.setup.Bound >= defaultBound && !allowed.Excludes(faultkind.Outage)
 }
 
 // outageKinds returns the ways in which a server may be unavailable.

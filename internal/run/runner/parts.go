@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"time"
 
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
@@ -46,6 +47,8 @@ type run struct {
 	// The functions of the test set these, and find the run with [runOf].
 	checkResults
 	sequences []*Replicas
+
+	wantedSpan time.Duration // that the timers of its nodes ask for, if the search may give it that; otherwise 0
 
 	twin       *engine.World         // from which invariants get their second nodes, or nil
 	overridden *choicelog.Overridden // the part of the source that has the overrides; nil if there is none

@@ -22,6 +22,9 @@ func (p *patience) length() time.Duration {
 	if bound == defaultBound {
 		bound = min(bound+p.injector.UndoneOffset(), sim.MaxTime)
 	}
+	if p.injector.DeadClient().Client != 0 {
+		bound += longestLease
+	}
 	return min(bound+p.backoff()+p.detection(), sim.MaxTime)
 }
 

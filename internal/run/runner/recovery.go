@@ -90,8 +90,9 @@ func (r *recovery) recordUnfinished(when, missing, details string) {
 		return
 	}
 	var clients []string
+	dead := r.injector.DeadClient().Client
 	for _, id := range w.Clients() {
-		if w.Awaits(id) && id != r.rest.waiter {
+		if w.Awaits(id) && id != r.rest.waiter && id != dead {
 			clients = append(clients, w.Name(id))
 		}
 	}
@@ -105,6 +106,9 @@ func (r *recovery) recordUnfinished(when, missing, details string) {
 	}
 	deaf := r.injector.Deaf()
 	switch {
+	case dead != 0:
+		text += w.Name(dead) + " has died in an operation. The others must make progress without it, so what it holds has to expire."
+		text += audience.ForAuthor(` If the clients of this system never die, add "clientdeath" to Setup.Without.`)
 	case len(deaf) > 0:
 		text += w.Name(deaf[0]) + " can still send, but hears no other server, and that never ends. " +
 			"The others must make progress without it, so a leader that gets no answers has to step down."

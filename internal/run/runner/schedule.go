@@ -3,7 +3,6 @@ package runner
 import (
 	"time"
 
-	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
 
@@ -37,13 +36,3 @@ func (s *schedule) next(i int) time.Duration {
 // rest returns for how long a client waits for a [faults.Cue] at most. That is twice its pace on average, so that it has
 // operations left for the cues.
 func (s *schedule) rest() time.Duration { return s.burst.Between(0, 4*s.pace) }
-
-// steadyPace returns the last such fault of a plan, or nil.
-func steadyPace(plan faults.Plan) (pace *faults.Steady) {
-	for _, e := range plan {
-		if steady, ok := e.Fault.(faults.Steady); ok {
-			pace = &steady
-		}
-	}
-	return pace
-}

@@ -120,6 +120,26 @@ func TestShortSpanIsReported(t *testing.T) {
 	}
 }
 
+func TestDefaultSpanOfNodesFollowsTheirTimeouts(t *testing.T) {
+	withSpan := slowElections(3, 20, runner.Setup{})
+	s := runner.New("elections", func(w *sim.World) runner.Setup {
+		setup := withSpan.Build(w, nil, "")
+		setup.Span, setup.Bound = 0, 0
+		return setup
+	})
+	var longest time.Duration
+	for seed := range uint64(6) {
+		r := mustRun(t, s, runner.Config{Seed: seed, Mixed: true})
+		longest = max(longest, r.Span())
+		if advice := strings.Join(judge.FactsOf(r).NotTested(), "\n"); strings.Contains(advice, "Setup.Span") {
+			t.Errorf("seed %d has the advice %q", seed, advice)
+		}
+	}
+	if longest < 20*time.Second {
+		t.Errorf("the longest span is %v, want one with a dozen timeouts of 1.8s", longest)
+	}
+}
+
 func TestSteadyClientsSendNoBursts(t *testing.T) {
 	longestGap := func(plan faults.Plan) (longest time.Duration) {
 		var last time.Duration

@@ -19,6 +19,7 @@ type spec struct {
 	ownBound    time.Duration // of the setup, or 0
 	ownClients  int           // likewise
 	ownSpan     time.Duration // of the setup, before a parameter has replaced it
+	askedSpan   time.Duration // of the setup or a parameter, before a style has chosen another
 	drawsPlan   bool          // none was given
 	wantsFaults bool          // the setup does, before a parameter for all tests has replaced its profile
 	stopsEarly  bool          // the run is one of a search, and no saved one
@@ -51,7 +52,7 @@ func (r *run) resolve(values Values) error {
 		s.Done = func() bool { return s.Missing() == "" }
 	}
 	err := s.applyParameters(values, config.defaultProfile())
-	r.phases.faultsEnd = s.Span
+	r.askedSpan, r.phases.faultsEnd = s.Span, s.Span
 	groups, wrongGroups := r.cluster.firstGroups()
 	r.cluster.initialGroups, r.cluster.groups = groups, groups
 	return errors.Join(err, s.checkSizes(len(r.servers)), s.check(r.servers), wrongGroups)

@@ -27,31 +27,42 @@ func (c *Client) useStore() {
 		s.followScript()
 		return
 	}
+	c.beginWork()
+	s.sendOperations()
+	c.endWork()
+}
+
+// sendOperations sends the client's share of the operations, and its last reads.
+func (c *storeClient) sendOperations() {
 	draw, at := c.Rand("operation"), c.nextSeries()
 	c.obeyScripts(func(op conduct.Operation) {
 		at.sent = true
-		s.do(op.Input)
+		c.do(op.Input)
 	})
 	c.each(at, func(i int) {
-		if in, ok := s.draw(at, draw, i); ok && c.admitted(i+1) {
+		if in, ok := c.draw(at, draw, i); ok && c.admitted(i+1) {
 			at.begin(i)
-			in = s.cued(in, i+1)
-			s.noteInput(i+1, in)
-			s.do(in)
+			in = c.cued(in, i+1)
+			c.noteInput(i+1, in)
+			c.do(in)
 		}
 	})
+
+	if c.isSpareReader() {
+		return
+	}
 
 	// If only the last reads show a failure, a list can have them early too, and need not wait for the recovery.
 	listed := c.workload.run.followsList()
 	if listed && c.workload.reads() && c.admitted(steplist.LastReads) {
-		s.readKeys()
+		c.readKeys()
 	}
 	if !at.sent {
 		return
 	}
 	c.AwaitHeal()
 	if listed || c.admitted(steplist.LastReads) {
-		s.readKeys()
+		c.readKeys()
 	}
 }
 
@@ -74,7 +85,7 @@ func (c *storeClient) draw(at *position, stream *choice.Stream, i int) (in histo
 		return in, false
 	}
 	key := int((drawn - 1) % keys)
-	if key >= l.Keys { // the first one again, because it is hot
+	if key >= l.Keys || c.prefersHotKey(i) { // the first one again, because it is hot
 		key = 0
 	}
 	in = history.Input{F: l.Functions[(drawn-1)/keys], Key: l.key(c.key(i, key))}
@@ -101,8 +112,11 @@ func (c *storeClient) transaction(i int) history.Input {
 	for j := range steps {
 		s := &steps[j]
 		key := int(draw.N(uint64(max(l.Keys, 1))))
+		if c.prefersHotKey(i) {
+			key = 0
+		}
 		s.Key = listName(key, l.replaced(key))
-		if draw.N(2) == 1 {
+		if draw.N(2) == 1 || c.prefersAppend(i+j) {
 			s.F, s.Value = history.Append, strconv.Itoa(c.Number)+"."+strconv.Itoa(i+1)+"."+strconv.Itoa(j+1)
 			if l.ListLength > 0 {
 				l.appends[key]++
@@ -196,7 +210,18 @@ func (l *Workload) reads() bool {
 func (c *storeClient) readKeys() {
 	l := c.workload
 	keys := max(l.Keys, 1)
-	for key := (c.Number - 1) % keys; ; key += l.Clients {
+	first := (c.Number - 1) % keys
+	if l.audit != nil {
+		unpin := func() {}
+		if l.run.phases.recovered { // before that, a list of steps says which messages arrive
+			unpin = c.pin()
+		}
+		defer unpin()
+		if first != 0 { // each server is asked for the hot key
+			c.readKey(0)
+		}
+	}
+	for key := first; ; key += l.Clients {
 		c.readKey(key)
 		if key+l.Clients >= keys {
 			return

@@ -86,8 +86,13 @@ type clients struct {
 	world     *engine.World
 	run       *run
 	ids       []sim.NodeID
-	faultTime time.Duration  // the length of the fault phase
-	steady    *faults.Steady // the pace that the plan sets, or nil
+	faultTime time.Duration // the length of the fault phase
+	work      []work        // by client: see death.go
+
+	// The plan sets these: see habits.go.
+	steady *faults.Steady
+	audit  *faults.Audit
+	hotKey bool
 
 	script    *steer.Script // replaces the drawn operations, if it is not nil
 	scripted  []scripted    // by client
@@ -102,6 +107,7 @@ func (l *clients) start() {
 	l.script = l.run.around.Script
 	l.scripted = make([]scripted, l.Clients)
 	l.positions = make([][]*position, l.Clients)
+	l.work = make([]work, l.Clients)
 	if l.ListLength > 0 {
 		l.appends = make(map[int]int)
 	}
@@ -117,6 +123,14 @@ func (l *clients) start() {
 		})
 		l.ids = append(l.ids, id)
 	}
+}
+
+// names returns those of the clients.
+func (l *clients) names() (names []string) {
+	for _, id := range l.ids {
+		names = append(names, l.world.Name(id))
+	}
+	return names
 }
 
 // share is how many of the operations are those of the client with this number.
@@ -138,6 +152,7 @@ func (c *Client) Each(send func(i int)) {
 		c.Step(op.Number)
 		c.sendOwn(op.Number-1, send)
 	})
+	c.beginWork()
 	c.each(at, func(i int) {
 		isLeftOut := c.request == nil && at.draw(sent, i, seeds) == 0 || slices.Contains(c.scripted().begun, i+1)
 		if !isLeftOut && c.admitted(i+1) {
@@ -145,6 +160,7 @@ func (c *Client) Each(send func(i int)) {
 			c.sendOwn(i, send)
 		}
 	})
+	c.endWork()
 }
 
 // sendOwn calls the function that was passed to Each, for the i-th operation.
@@ -222,7 +238,9 @@ func (c *Client) each(at *position, send func(i int)) {
 			return
 		}
 		c.Step(i + 1)
+		l.work[c.Number-1].operation = i + 1
 		send(i)
+		l.work[c.Number-1].operation = 0
 		at.next = i + 1
 	}
 }

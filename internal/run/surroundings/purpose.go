@@ -30,6 +30,9 @@ const (
 	// servers when the clients have done the most. It should fail, and never counts.
 	NegativeControl
 
+	// Survey is for the run without faults from which the search learns what a system has. It never counts.
+	Survey
+
 	// Candidate is a Trial of a service that may fail only because it has skipped time, or for a reason that a review would
 	// excuse. The caller must be ready for a run for the Verdict that holds.
 	Candidate
@@ -37,11 +40,11 @@ const (
 
 // MayHurry reports whether a program that keeps exiting is restarted more and more rarely. A run in which that has
 // happened is not the run of its seed.
-func (p Purpose) MayHurry() bool { return p == Screening || p == Diagnosis }
+func (p Purpose) MayHurry() bool { return p == Screening || p == Diagnosis || p == Survey }
 
 // Disturbs reports whether the seed may pause goroutines and reorder threads. A run that is not disturbed also waits
 // for programs that give up late.
-func (p Purpose) Disturbs() bool { return p != Diagnosis && p != Review }
+func (p Purpose) Disturbs() bool { return p != Diagnosis && p != Review && p != Survey }
 
 // RepeatsFailure reports whether a run that has taken shortcuts is made again if it fails.
 func (p Purpose) RepeatsFailure() bool { return p != Review && p != NegativeControl }

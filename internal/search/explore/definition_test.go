@@ -30,13 +30,14 @@ func drawHuntSpec(t *rapid.T) store.HuntSpec {
 
 // A new field of a run or a hunt must become part of its description, or be listed here as one that changes no result.
 // Sabotage, Script, KeepLimits and LowLimits do, but such a run is never saved or shared. The hunt that is made from a description has isPart.
+// Drawn does too, and a saved run has it among its parameters.
 func TestSpecsHaveEveryField(t *testing.T) {
 	for _, c := range []struct {
 		of, spec reflect.Type
 		others   string
 	}{
 		{reflect.TypeFor[runner.Config](), reflect.TypeFor[runspec.RunSpec](),
-			"Source Record Calls Cover Decisions Monitor Sweep Script KeepLimits LowLimits"},
+			"Source Record Calls Cover Decisions Monitor Sweep Script KeepLimits LowLimits Drawn"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
 				"Test resumable"},

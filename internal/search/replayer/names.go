@@ -101,6 +101,9 @@ func mapNamesOfFault(fault faults.Fault, replace func(name) string) faults.Fault
 	case faults.ClientCrash:
 		f.Client = replace(name{ofClient, f.Client})
 		return f
+	case faults.ClientDeath:
+		f.Client = replace(name{ofClient, f.Client})
+		return f
 	case faults.Cue:
 		f.Client = replace(name{ofClient, f.Client})
 		return f

@@ -31,7 +31,9 @@ func (c cause) fits(other cause) bool {
 }
 
 // orderKinds are the kinds of fault that only decide the order of steps, besides most of those of links.
-var orderKinds = []faultkind.ID{faultkind.Pause, faultkind.ClientPause, faultkind.Preempt, faultkind.Slow, faultkind.DiskSlow}
+var orderKinds = []faultkind.ID{
+	faultkind.Pause, faultkind.ClientPause, faultkind.Preempt, faultkind.Slow, faultkind.DiskSlow, faultkind.DiskHang,
+}
 
 func onlyReorders(kind faults.Kind) bool {
 	id := faultkind.ID(kind.ID)
@@ -53,7 +55,7 @@ func (s Shrink) causeOf(ctx context.Context, shrunk *runner.Result) cause {
 	for _, e := range told.Plan {
 		kind := kindOf(e)
 		switch {
-		case kind.ID == string(faultkind.Steady) || kind.ID == string(faultkind.Cue): // these are no faults
+		case slices.Contains(faultkind.Names(faultkind.Steady, faultkind.Cue, faultkind.HotKey, faultkind.Audit), kind.ID): // these are no faults
 		case list != nil && onlyReorders(kind):
 			timing = true
 		case list != nil && putsOffStart(told, e):

@@ -23,7 +23,7 @@ import (
 )
 
 // ReproVersion is the version of the repro files that are written. [ReadRepro] reads this and all earlier versions.
-const ReproVersion = 7
+const ReproVersion = 8
 
 // ReproSuffix is the end of the name of every repro file.
 const ReproSuffix = ".repro.json"
