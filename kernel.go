@@ -13,6 +13,7 @@ import (
 // below its own directory.
 //
 //go:embed internal/realcode/linux/*[^t].go internal/realcode/linux/*[^s]t.go internal/realcode/subnet/subnet.go
+//go:embed internal/realcode/seeded/*[^t].go
 //go:embed internal/core/opkind/opkind.go internal/core/simdisk/*[^t].go storage/*[^t].go sim/choice/*[^t].go sim/choice/*[^s]t.go
 //go:embed internal/realcode/tcp/*[^t].go internal/realcode/tcp/*[^s]t.go internal/realcode/tcp/*[^e]st.go
 var kernel embed.FS

@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/shadow"
 	"seedbed.example/sim"
 )
 
@@ -71,6 +72,9 @@ func (r *promiseRule[M, S]) check(p promise[M, S]) {
 		return
 	}
 	if p.send.toItself { // a power failure would destroy the message too, so it may come before the sync
+		return
+	}
+	if r.world.SparesSecondNodes() {
 		return
 	}
 	powerFailure := failure{power: true}
@@ -234,9 +238,9 @@ func (p *promise[M, S]) shortfall(f failure, forgetful []sim.NodeID) string {
 		case !f.power:
 			return "its own state lacks what that promises"
 		case f.flipped == 0:
-			return "it would restart without what that promises if it lost power now"
+			return "it " + shadow.Forgets + " what that promises if it lost power now"
 		default:
-			return "it would restart without what that promises, and not halt, if " + flip
+			return "it " + shadow.Forgets + " what that promises, and not halt, if " + flip
 		}
 	}
 	var lacking []string
@@ -246,9 +250,9 @@ func (p *promise[M, S]) shortfall(f failure, forgetful []sim.NodeID) string {
 			lacking = append(lacking, name(member)+" lacks it")
 		case !slices.Contains(forgetful, member):
 		case member == f.flipped:
-			lacking = append(lacking, name(member)+" would restart without it, and not halt, if "+flip)
+			lacking = append(lacking, name(member)+" "+shadow.Forgets+" it, and not halt, if "+flip)
 		default:
-			lacking = append(lacking, name(member)+" would restart without it if it lost power now")
+			lacking = append(lacking, name(member)+" "+shadow.Forgets+" it if it lost power now")
 		}
 	}
 	which := ""

@@ -79,9 +79,11 @@ func (s *sampler) classOf(rule string, occasion send, isNew bool) *occasionClass
 
 // charge counts the cost of a second node that is started on a disk.
 func (c *checker) charge(disk *simdisk.Disk) {
-	c.spent += eventsPerStart
+	cost := uint64(eventsPerStart)
 	root := disk.Root()
 	for _, name := range root.Names() {
-		c.spent += uint64(root.Entry(name).Size()) / bytesPerEvent
+		cost += uint64(root.Entry(name).Size()) / bytesPerEvent
 	}
+	c.spent += cost
+	c.world.AddWork(cost)
 }

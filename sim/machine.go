@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"io"
 	"io/fs"
 	"os"
@@ -42,6 +43,14 @@ type Command struct {
 	// script, or a name in the PATH of the test, such as "redis-server". A relative path begins in Dir. Such programs
 	// need linux/amd64 and a C compiler.
 	Executable string
+
+	// Probe, if it is not nil, is the liveness probe of a server, as Kubernetes has it. It gets the server's name, and may
+	// use the network as a function of [Process.Run] may. No fault of the network comes between it and the server.
+	//
+	// It is called every two seconds, with a timeout of one. After three errors in a row the server gets SIGTERM, and
+	// SIGKILL three seconds later, and then starts again. In the first 15 seconds after a start, errors count only once the
+	// probe has succeeded.
+	Probe func(ctx context.Context, host string) error
 }
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,
@@ -85,6 +94,11 @@ func (w *World) Program(name string, c Command, otherVersions ...Command) NodeID
 	}
 	return w.host().Program(name, host.Command(c), others...)
 }
+
+// FilesOf runs a command that writes files and exits, such as "init" or "testnet", and returns the files of its machine, for
+// [Command.Files]. Call it while the world is built. The command runs only once for all runs, without faults, a day before
+// they begin. Its random numbers, such as keys, are the same each time. If it fails, so does the test.
+func (w *World) FilesOf(c Command) fs.FS { return w.host().FilesOf(host.Command(c)) }
 
 // ClientProgram adds a client that runs the binary of a main package once. Its exit code is its verdict: any but 0 is a
 // violation.
@@ -141,6 +155,12 @@ func (w *World) Points() []string { return ability.Points(w.engine()) }
 // Run calls f in a program on the machine of the process, and waits until f returns. F may use the
 // network and any library, as programs of [World.Machine] can, but not the process.
 func (p *Process) Run(f func()) { p.host().Run(p.engine(), f) }
+
+// Within is like [Process.Run] for a function that makes a request. Its context ends after timeout, and Within returns its
+// error.
+func (p *Process) Within(timeout time.Duration, f func(ctx context.Context) error) error {
+	return p.host().Within(p.engine(), timeout, f)
+}
 
 // Exec runs the binary of a main package on the machine of the process, and waits until it has ended. If its exit code
 // is not 0, the error has its last output, and a method ExitCode() int like that of os/exec. Files stay on the machine

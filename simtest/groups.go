@@ -18,7 +18,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 	if !how.Unshrunk {
 		announce(t, fmt.Sprintf("%d of %d runs have failed, and are being grouped", len(r.Failures), r.Runs))
 	}
-	grouped, err := how.Group(t.Context(), r.Failures, nil)
+	grouped, err := how.Group(p.ending.ctx, r.Failures, nil)
 	if err != nil {
 		t.Errorf("the failures could not be grouped by their causes: %s", readable(err.Error()))
 	}
@@ -62,7 +62,7 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 	inSubtest(t, seedTest(found.Seed), func(t *testing.T) {
 		t.Helper()
 		if found.Stuck {
-			t.Errorf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command)
+			p.ending.report(t, fmt.Sprintf("%s\n\nRun again: %s", excerpt(found.Violations[0].Message), command))
 			return
 		}
 		p.fail(t, failure, what, command)

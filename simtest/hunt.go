@@ -9,9 +9,11 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/shell"
@@ -19,6 +21,7 @@ import (
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/explore"
+	"seedbed.example/internal/search/testverdict"
 )
 
 // hunt runs seeds until one fails, or all of them if the test keeps going.
@@ -31,6 +34,8 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if testing.Verbose() {
 		h.Progress = logProgress(log, progress.LogInterval)
 	}
+	var slow sync.Once
+	h.Slow = func(notice string) { slow.Do(func() { p.ending.say("slow: " + notice) }) }
 	logged := h.Progress
 	if p.settings.fleet == "" { // a fleet stores its failures
 		h.Progress = p.keepFailures(t, log, h.Progress)
@@ -56,6 +61,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	report, err := run(ctx)
 	log.flush()
 	late := ctx.Err() != nil
+	if p.ending.interrupted() && (report == nil || len(report.Failures) == 0) {
+		p.endInterrupted(t, report, done)
+	}
 	var mismatch *explore.Mismatch
 	if err == nil && len(report.Failures) == 0 { // a failure is repeated anyway
 		mismatch = h.Repeat(ctx, report)
@@ -72,6 +80,9 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if report != nil && (err == nil || len(report.Failures) > 0) {
 		p.printHunt(t, report, mismatch, late)
 	}
+	if p.ending.interrupted() {
+		t.FailNow()
+	}
 	if err != nil {
 		if h.KeepGoing {
 			p.note(t, "the search could not go on after "+prose.Count(done, "run"))
@@ -84,6 +95,18 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 		h.Seeds = report.Runs // for which there was time
 	}
 	p.sabotage(t, h)
+}
+
+// endInterrupted says what a hunt without a failure has covered before a signal. After an error it has no report.
+func (p *property) endInterrupted(t *testing.T, r *explore.Report, done uint64) {
+	t.Helper()
+	sendVerdict(t, testverdict.Seeds, checkers.Unknown)
+	p.summary.Verdict = fmt.Sprintf("The search was interrupted after %s without a failure.", prose.Count(done, "run"))
+	if r != nil && r.Runs > 0 {
+		p.logShown(t, r.Facts())
+	}
+	p.ending.report(t, p.summary.Verdict)
+	t.FailNow()
 }
 
 // commandAfter returns the command that repeats an error, which has ended a hunt after some runs.
@@ -189,7 +212,7 @@ func (p *property) huntContext(t *testing.T, needed time.Duration) (context.Cont
 	t.Helper()
 	deadline, ok := t.Deadline()
 	if !ok {
-		return context.WithCancel(t.Context())
+		return context.WithCancel(p.ending.ctx)
 	}
 	left := time.Until(deadline)
 	usable := max(0, left-min(max(left/10, time.Second), 30*time.Second)) // the rest is for shrinking
@@ -197,7 +220,7 @@ func (p *property) huntContext(t *testing.T, needed time.Duration) (context.Cont
 		p.fatal(t, fmt.Sprintf("%s=%v, but go test ends this test in %v: add -timeout 0",
 			lengthVariable, needed, left.Round(time.Second)))
 	}
-	return context.WithTimeout(t.Context(), usable)
+	return context.WithTimeout(p.ending.ctx, usable)
 }
 
 // logProgress returns a function that logs the progress of a hunt, at most once in each interval.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/signal"
 	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"seedbed.example/scenarios"
@@ -25,6 +26,31 @@ func interruptedTest(t *testing.T) {
 			_ = self.Signal(os.Interrupt)
 			<-arrived
 			sending.Store(false)
+		}
+		return unsyncedWorld(w)
+	})
+}
+
+// terminatedTest sends SIGTERM in a run of a search that holds.
+func terminatedTest(t *testing.T) {
+	arrived := make(chan os.Signal, 1)
+	signal.Notify(arrived, syscall.SIGTERM)
+	self, _ := os.FindProcess(os.Getpid())
+	var runs atomic.Int64
+	Run(t, 1e9, func(w *sim.World) scenarios.Setup {
+		if runs.Add(1) == 100 {
+			_ = self.Signal(syscall.SIGTERM)
+			<-arrived
+		}
+		return registerWorld(w, true)
+	})
+}
+
+// endlessReportTest never ends a run that is recorded, as the one for the report is.
+func endlessReportTest(t *testing.T) {
+	Run(t, 200, func(w *sim.World) scenarios.Setup {
+		if w.Trace() != nil {
+			select {}
 		}
 		return unsyncedWorld(w)
 	})

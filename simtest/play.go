@@ -84,6 +84,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script), o Options) {
 	if f.Scenario != nil {
 		p.scenario = runner.Unwrap(f.Scenario)
 	}
+	defer p.watchEnding(t)()
 	defer p.beginSummary()()
 	defer divertOutput(t)()
 	p.checkVariables(t)

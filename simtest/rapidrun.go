@@ -31,6 +31,7 @@ import (
 func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	t.Helper()
 	p := newProperty(t, nil)
+	defer p.watchEnding(t)()
 	defer p.beginSummary()()
 	defer divertOutput(t)()
 	p.checkVariables(t)

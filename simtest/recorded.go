@@ -23,19 +23,19 @@ type recorded struct {
 
 // withNeighbors makes the runs that explain a recorded one.
 func (p *property) withNeighbors(t testing.TB, r *runner.Result) recorded {
-	ctx, stop := contextForReport(t)
+	ctx, stop := p.contextForReport(t)
 	defer stop()
 	return recorded{r, triage.Neighbors(ctx, p.scenario, r)}
 }
 
 // contextForReport returns a context that ends while the test still has the time to print a report.
-func contextForReport(t testing.TB) (context.Context, context.CancelFunc) {
+func (p *property) contextForReport(t testing.TB) (context.Context, context.CancelFunc) {
 	deadline := deadlineOf(t)
 	if deadline.IsZero() {
-		return context.WithCancel(t.Context())
+		return context.WithCancel(p.ending.ctx)
 	}
 	const forReport = time.Second // half of which the watchdog may give a run to stop
-	return context.WithDeadline(t.Context(), deadline.Add(-forReport))
+	return context.WithDeadline(p.ending.ctx, deadline.Add(-forReport))
 }
 
 func (p *property) writePage(ctx context.Context, w io.Writer, r recorded) error {

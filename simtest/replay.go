@@ -117,7 +117,7 @@ func (p *property) replayFitted(t *testing.T, file string, repro *store.Repro, s
 	hunt := p.newHunt()
 	how := hunt.Replays()
 	how.Record = true
-	replay, err := renew(t, repro, how)
+	replay, err := renew(p.ending.ctx, t, repro, how)
 	if err != nil {
 		p.endWithError(t, err, p.fileCommand)
 	}

@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -64,9 +65,9 @@ func (p *property) runSaved(t *testing.T, files []string) (fails bool, leftOut i
 	p.checkOrphans(t)
 	watchSubtests(t)
 	pending := staleFilesOf(t)
-	leftOut = len(files)
+	leftOut, p.savedFiles = len(files), len(files)
 	for _, file := range files {
-		if p.brokenSetup || t.Skipped() {
+		if p.brokenSetup || t.Skipped() || p.ending.interrupted() {
 			break
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
@@ -124,9 +125,17 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 	hunt := p.newHunt()
 	how := hunt.Replays()
 	how.Exact, how.For, how.From = request.Exact, p.timeForEachFile, p.settings.from
-	how.Record = repro.Versions.Modules != "" // real code would take long for another run with a trace
+	how.Files = p.savedFiles
+	// Real code would take long for another run with a trace. But of many files, few need one.
+	how.Record = repro.Versions.Modules != "" && p.savedFiles <= 1
+	p.ending.know(userPath(file) + " was being run")
+	defer p.ending.know("")
 	before := p.state()
-	replay, err := renew(t, repro, how)
+	replay, err := renew(p.ending.ctx, t, repro, how)
+	if err != nil && p.ending.interrupted() {
+		p.ending.report(t, userPath(file)+" was not run to its end")
+		return true, ""
+	}
 	if err == nil {
 		err = p.testError(before, replay.Result)
 	}
@@ -154,6 +163,9 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 		t.Logf("%s: %s", userPath(file), replay.AboutSoftware())
 	}
 	verdict = replay.Result.Verdict
+	if p.reportsAsEarlier(t, file, replay, command) {
+		return true, ""
+	}
 	run, err := p.recordReplay(t, replay)
 	if err != nil {
 		t.Errorf("%s could not be recorded: %s", userPath(file), excerpt(err.Error()))
@@ -209,7 +221,7 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 }
 
 // renew is [replayer.Renew]. With -v it logs the progress of a long search.
-func renew(t testing.TB, repro *store.Repro, how replayer.Options) (*replayer.Replay, error) {
+func renew(ctx context.Context, t testing.TB, repro *store.Repro, how replayer.Options) (*replayer.Replay, error) {
 	log := &searchLog{t: t}
 	defer log.flush()
 	if testing.Verbose() {
@@ -218,7 +230,7 @@ func renew(t testing.TB, repro *store.Repro, how replayer.Options) (*replayer.Re
 			display.Update(func() progress.Status { return progress.Textf("%d runs near the saved one", runs) })
 		}
 	}
-	return replayer.Renew(t.Context(), repro, how)
+	return replayer.Renew(ctx, repro, how)
 }
 
 // failureOf returns the failure of a replay, for a shrink. Its runs need no trace.

@@ -2,7 +2,9 @@ package simtest
 
 import (
 	"errors"
+	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,6 +13,7 @@ import (
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/judge"
 	"seedbed.example/internal/search/replayer"
+	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/internal/search/triage"
 )
 
@@ -43,6 +46,34 @@ func (p *property) recordReplay(t testing.TB, replay *replayer.Replay) (recorded
 	return p.withNeighbors(t, run), nil
 }
 
+// A savedCause is what saved failures have in common that are likely the same bug.
+type savedCause struct {
+	symptom  shrinker.Symptom
+	families string // of their faults
+}
+
+// reportsAsEarlier fails the test with a few lines, if a saved failure is like one that has had its report. It reports
+// whether it has done so.
+func (p *property) reportsAsEarlier(t testing.TB, file string, replay *replayer.Replay, command string) bool {
+	t.Helper()
+	r := replay.Result
+	if r.Verdict != checkers.Violated || replay.Renewal != "" || judge.Known(p.settings.ignore, r.Violations) {
+		return false
+	}
+	cause := savedCause{shrinker.SymptomOf(&r.Violations[0]), strings.Join(shrinker.FamiliesOf(r), " ")}
+	first, known := p.reported[cause]
+	if !known {
+		if p.reported == nil {
+			p.reported = make(map[savedCause]string)
+		}
+		p.reported[cause] = file
+		return false
+	}
+	p.ending.report(t, fmt.Sprintf("%s still fails, in the same way as %s. For its own report: %s",
+		userPath(file), filepath.Base(first), command))
+	return true
+}
+
 // reportSaved fails a test with the report of a saved run that fails as it is. Reported is a file that has that
 // run, or "".
 func (p *property) reportSaved(t testing.TB, file, reported string, run recorded, what string) {
@@ -52,7 +83,7 @@ func (p *property) reportSaved(t testing.TB, file, reported string, run recorded
 		files += "\nShrink:    seedbed shrink " + quote(userPath(file))
 	}
 	account := explained(run)
-	t.Error(report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files))
+	p.ending.report(t, report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files))
 	p.noteFailure(account, "A saved failure that still fails", p.fileCommand)
 	p.debug(t, run.Result, reported)
 }

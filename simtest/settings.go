@@ -29,6 +29,7 @@ const (
 	fromVariable      = "SEEDBED_FROM"
 	seedsVariable     = "SEEDBED_SEEDS"
 	lengthVariable    = "SEEDBED_FOR"
+	shrinkVariable    = "SEEDBED_SHRINK_FOR"
 	setVariable       = "SEEDBED_SET"
 	strategyVariable  = "SEEDBED_STRATEGY"
 	depthVariable     = "SEEDBED_DEPTH"
@@ -57,6 +58,7 @@ type settings struct {
 	from      uint64          // the first seed
 	seeds     uint64          // number of seeds to run; 0 if not set
 	length    time.Duration   // real time to run seeds for; 0 if not set
+	shrinkFor time.Duration   // real time that a shrink may take; 0 if not set
 	set       string          // parameters, as the variable has them
 	config    runner.Config   // the same as a configuration for every run
 	strategy  string          // that chooses the runs; "" runs one seed after another
@@ -152,13 +154,15 @@ func readSettings(getenv func(string) string) (settings, error) {
 	var depth uint64
 	number(depthVariable, 1, &depth)
 	s.depth, s.depthText = int(min(depth, math.MaxInt32)), getenv(depthVariable)
-	if text := getenv(lengthVariable); text != "" {
+	duration := func(name, example string) time.Duration {
+		text := getenv(name)
 		d, err := time.ParseDuration(text)
-		if err != nil || d <= 0 {
-			bad = append(bad, fmt.Errorf("%s=%s: want a positive duration, such as 10m", lengthVariable, text))
+		if text != "" && (err != nil || d <= 0) {
+			bad = append(bad, fmt.Errorf("%s=%s: want a positive duration, such as %s", name, text, example))
 		}
-		s.length = d
+		return d
 	}
+	s.length, s.shrinkFor = duration(lengthVariable, "10m"), duration(shrinkVariable, "30s")
 	if text := getenv(keepGoingVariable); text != "" {
 		keepGoing, err := strconv.ParseBool(text)
 		if err != nil {

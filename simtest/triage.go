@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -33,7 +32,15 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	}
 	log := &searchLog{t: t}
 	how.Shrink.Display = progress.New(progress.Log(log.announce), progress.LogInterval)
-	c, err := runInterruptibly(t, how, failure, what, command)
+	p.ending.know(what + "\nRun again: " + command)
+	first := how.Shrink.Announce
+	how.Shrink.Announce = func(r *runner.Result) {
+		p.ending.know(fmt.Sprintf("%s\n    %s\nRun again: %s%s", what, described(r), command, p.draftLine(how)))
+		if first != nil {
+			first(r)
+		}
+	}
+	c, err := how.Run(p.ending.ctx, failure)
 	log.flush()
 	if errors.Is(err, shrinker.ErrNothing) {
 		t.Error(notRepeated)
@@ -53,6 +60,7 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 	// The explanation needs one more run. If that is impossible, the report goes without it.
 	account := described(c.Result)
 	brief := fmt.Sprintf("%s\n    %s\n%s\nRun again: %s%s", what, account, size(c, account), command, savedLine(c))
+	p.ending.know(brief)
 	if c.Result.Inventory().Machines && executor.Blocked() != nil {
 		t.Error(brief)
 		p.noteFailure(account, what, command)
@@ -77,15 +85,23 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		return
 	}
 	run := recorded{Result: c.Result}
-	if c.Shrunk != nil && !c.Shrunk.Late { // otherwise the test has no time for more runs
+	if c.Shrunk != nil && (!c.Shrunk.Late || how.For > 0) { // otherwise the test has no time for more runs
 		run = p.withNeighbors(t, c.Result)
 	}
 	p.writeRequested(t, run)
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
 	account = explained(run)
-	t.Error(report(c, account, what, p.commandsFor(c.Result, c.Path, command), files))
+	p.ending.report(t, report(c, account, what, p.commandsFor(c.Result, c.Path, command), files))
 	p.noteFailure(account+"\n"+size(c, account)+savedLine(c), what, command)
 	p.debug(t, c.Result, c.Path)
+}
+
+// draftLine returns the line of a report that says where a failure is saved while it is shrunk, or "".
+func (p *property) draftLine(how triage.Triage) string {
+	if how.Path == nil {
+		return ""
+	}
+	return "\nSaved:     the smallest run so far, in " + userPath(savedDir(p.test))
 }
 
 // triage returns what is done with the failures of a test.
@@ -111,11 +127,12 @@ func (p *property) triage(t testing.TB) triage.Triage {
 	}
 	how.Shrink.Runs, how.Shrink.Workers = request.Runs, request.Workers
 	how.Shrink.Search = max(uint64(p.seeds), p.settings.seeds)
+	how.Shrink.Patient = request.Shrink
 	how.Shrink.KeepSymptom = p.settings.keepGoing
 	if p.served == "" { // a fuzz test has no worker processes
 		how.Shrink.Process = nil
 	}
-	how.Deadline = deadlineOf(t)
+	how.Deadline, how.For = deadlineOf(t), p.settings.shrinkFor
 	return how
 }
 
@@ -125,22 +142,4 @@ func deadlineOf(t testing.TB) (deadline time.Time) {
 		deadline, _ = test.Deadline()
 	}
 	return deadline
-}
-
-// runInterruptibly has a failure shrunk. On Ctrl-C it prints what is known, and ends the process as the signal would have.
-func runInterruptibly(t testing.TB, how triage.Triage, failure triage.Failure, what, command string) (*triage.Case, error) {
-	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
-	defer stop()
-	c, err := how.Run(ctx, failure)
-	if ctx.Err() == nil || t.Context().Err() != nil {
-		return c, err
-	}
-	text := what + ", and its shrink was interrupted"
-	if err == nil {
-		text += "\n    " + described(c.Result) + "\n" + savedLine(c)
-	}
-	printf("seedbed: %s: %s\nRun again: %s\n", t.Name(), text, command)
-	const interrupted = 130
-	os.Exit(interrupted)
-	return nil, nil
 }

@@ -115,6 +115,9 @@ func (p *property) conclude(t testing.TB, facts *judge.Facts) {
 	verdict, why := facts.Verdict()
 	if verdict == checkers.Unknown {
 		p.failWith(t, "unknown: "+readable(why.String()))
+		if why.Kind == reason.Incomplete && facts.Runs > 0 { // what it has covered is still worth something
+			announce(t, "checked so far: "+facts.Basis.Evidence.Summary())
+		}
 		p.noteSlowdowns(t, facts)
 		return
 	}

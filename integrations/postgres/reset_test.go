@@ -73,6 +73,37 @@ func TestEachRunStartsFromTheSameDatabase(t *testing.T) {
 	}
 }
 
+// The files of a large table are copied back, while other backends still know the table as the last run has left it.
+func TestEachRunStartsFromTheSameLargeTable(t *testing.T) {
+	options := postgres.Options{Schema: `create table large (k int primary key, v text, long text); create index on large (v);
+		insert into large select n, md5(n::text) from generate_series(1, 10000) n;
+		update large set long = (select string_agg(md5(n::text), '') from generate_series(1, 500) n) where k = 7`}
+	var first string
+	for _, change := range []string{
+		"select", "insert into large select n, md5(n::text) from generate_series(10001, 200000) n", "delete from large where k % 2 = 0",
+		"update large set v = 'x', long = (select string_agg(md5(n::text), '') from generate_series(2, 900) n) where k < 50", "select",
+	} {
+		var seen []string
+		_, result, err := onMachine(func(s *script) {
+			c := connect()
+			s.do(c, "select md5(string_agg((ctid, l)::text, '')) from large l")
+			s.do(c, "set enable_seqscan = off; select count(*), max(k) from large where k > 0; select count(*) from large where v > 'a'")
+			s.do(c, "insert into large values (0, 'new') returning ctid")
+			seen = slices.Clone(s.lines)
+			must(c.Exec(ctx, change))
+		}).with(options).once(t, runner.Config{})
+		if err != nil || len(result.Violations) > 0 || len(result.Evidence().Slowdowns) > 0 {
+			t.Fatalf("%s: %v, %+v", change, err, result)
+		}
+		if got := fmt.Sprint(seen); first == "" {
+			first = got
+			checkOrder(t, got, "[10000 10000]")
+		} else if got != first {
+			t.Errorf("the run with %q has begun with\n%s, want\n%s", change, got, first)
+		}
+	}
+}
+
 // Once a run of a process needs a server of its own, all later ones get one. Other processes don't know.
 func TestRunsAreTheSameOnAServerOfTheirOwn(t *testing.T) {
 	shared := newScenario("shared", bank{}.world())

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -74,6 +75,22 @@ func TestWhatNeedsAServerOfItsOwn(t *testing.T) {
 	}
 }
 
+func TestOnlyAWriteToTheDatabasePostgresNeedsAServer(t *testing.T) {
+	options := postgres.Options{Schema: shop.Schema + "-- visited"}
+	for _, c := range []struct{ sql, want string }{
+		{"select from pg_database where datname = 'shop'", ""},
+		{"create table notes (k int)", "a write to another database"},
+	} {
+		_, result, err := onMachine(func(*script) {
+			must(must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/postgres")).Exec(ctx, c.sql))
+		}).with(options).once(t, runner.Config{})
+		said := must(result, err).Evidence().Slowdowns
+		if (len(said) == 0) != (c.want == "") || !strings.Contains(fmt.Sprint(said), c.want) {
+			t.Errorf("%s: the summary has %q, want %q", c.sql, said, c.want)
+		}
+	}
+}
+
 // What a tool reads of the catalog must not depend on which tables earlier runs have changed.
 func TestCatalogIsTheSameInEachRun(t *testing.T) {
 	onMachine(func(s *script) {
@@ -119,11 +136,11 @@ func TestSummarySaysWhyRunsNeedTheirOwnServer(t *testing.T) {
 				must(c.Exec(ctx, sql))
 			}
 			must(c.Exec(ctx, "insert into audit values (2)"))
-			must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/postgres"))
+			must(pgx.Connect(ctx, "postgres://app:s3cret@db:6543/template1"))
 		}).with(options).once(t, runner.Config{})
 		all.Add(new(must(result, err).Evidence()))
 	}
-	causes["reader"], causes["postgres"] = "a role with a connection limit", "a connection to another database"
+	causes["reader"], causes["template1"] = "a role with a connection limit", "a connection to another database"
 	for example, cause := range causes {
 		checkOrder(t, fmt.Sprint(all.Slowdowns), "a new PostgreSQL for db, because of "+cause+": `"+example+"`. ")
 	}

@@ -5,14 +5,13 @@ package machinetest
 import (
 	"testing"
 
-	"seedbed.example/checkers"
 	"seedbed.example/sim"
 )
 
 func TestEndlessLoopOfSystemCalls(t *testing.T) {
 	r, err := runBinary(t, func(w *sim.World) { w.Program("a", binary("calls")) })
-	if err != nil || r.Verdict != checkers.Unknown {
-		t.Fatalf("got %v, %v", r, err)
+	if err == nil {
+		t.Fatalf("got %v", r)
 	}
-	contains(t, r.Reason, "a million system calls", "main.go:")
+	contains(t, err.Error(), "500,000 system calls", "main.go:")
 }

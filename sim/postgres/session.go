@@ -209,6 +209,9 @@ func (n *node) run(s *session) {
 		n.refuse(fmt.Sprintf("%v.\nThe last request of %s was: %s", err, n.nameOf(s), pgwire.OneLine(s.sql)))
 	}
 	writes := b.TakeWrites()
+	if writes.Wrote {
+		n.server.Wrote(s.database())
+	}
 	n.deliver(s, writes.Wrote, writes.Committed)
 	if b.State() == pgserver.Sends {
 		s.flush()

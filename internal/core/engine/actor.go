@@ -15,6 +15,7 @@ type Actor struct {
 	// Each event reads these fields, so they lie together.
 	world     *World
 	id        NodeID
+	site      NodeID        // its own ID, or that of the server on whose computer it is: see [World.GoBeside]
 	Client    int           // a client's number, from 1; 0 for a server
 	Node      Node          // nil unless it is a state machine that is up
 	Version   int           // of that state machine, if it has several
@@ -83,7 +84,7 @@ func (w *World) addActor(name string) *Actor {
 			break
 		}
 	}
-	a := &Actor{world: w, id: NodeID(number), Name: name}
+	a := &Actor{world: w, id: NodeID(number), site: NodeID(number), Name: name}
 	a.crashAt = Never
 	w.actors = append(w.actors, a)
 	w.network.Grow(number)

@@ -50,9 +50,37 @@ type labeled struct {
 const mostLabels = 64
 
 type kindSlot struct {
-	typeWord uintptr // 0 for a free slot
-	kind     *Kind   // of the type; nil if that is [Kinded]
-	varies   bool    // each message has to be looked at
+	typeWord uintptr      // 0 for a free slot
+	kind     *Kind        // of the type; nil if that is [Kinded]
+	varies   bool         // each message has to be looked at
+	tagged   *taggedKinds // nil unless one number in a message decides its kind
+}
+
+// taggedKinds has the kinds of an envelope by the small values of its tag, which can be read without reflection.
+type taggedKinds struct {
+	offset, size uintptr // of the tag
+	kinds        [mostLabels]*Kind
+}
+
+// place returns where the kind of a message is kept, or nil if its tag is large.
+func (t *taggedKinds) place(m Message) **Kind {
+	value := (*[2]unsafe.Pointer)(unsafe.Pointer(&m))[1] // the second word of the interface
+	at := unsafe.Add(value, t.offset)
+	var tag uint64
+	switch t.size {
+	case 1:
+		tag = uint64(*(*uint8)(at))
+	case 2:
+		tag = uint64(*(*uint16)(at))
+	case 4:
+		tag = uint64(*(*uint32)(at))
+	default:
+		tag = *(*uint64)(at)
+	}
+	if tag >= mostLabels {
+		return nil
+	}
+	return &t.kinds[tag]
 }
 
 // typeWord returns a number other than 0 that identifies m's dynamic type: the
@@ -83,14 +111,31 @@ func (k *kinds) of(m Message) *Kind {
 			slot.kind = k.named(envelope.Kind{Type: TypeName(m)})
 			slot.varies = envelope.MayBe(reflect.TypeOf(m))
 		}
+		if offset, size := envelope.NumberTag(reflect.TypeOf(m)); size > 0 && slot.kind != nil {
+			slot.tagged = &taggedKinds{offset: offset, size: size}
+		}
 	}
 	switch {
+	case slot.tagged != nil:
+		return k.byTag(slot, m)
 	case slot.kind == nil:
 		return k.own(m)
 	case slot.varies:
 		return k.inside(slot.kind, envelope.Open(m))
 	}
 	return slot.kind
+}
+
+// byTag returns the kind of an envelope whose slot has tagged kinds.
+func (k *kinds) byTag(slot *kindSlot, m Message) *Kind {
+	known := slot.tagged.place(m)
+	if known == nil {
+		return k.inside(slot.kind, envelope.Open(m))
+	}
+	if *known == nil {
+		*known = k.inside(slot.kind, envelope.Open(m))
+	}
+	return *known
 }
 
 // inside returns the kind of an envelope with a label.

@@ -65,6 +65,9 @@ type limits struct {
 	tally tallies // of the events just before that; nil until then
 	found *Runaway
 
+	sample    tallies // of the events at the checks of a long run: see [World.Busiest]
+	otherWork uint64  // see [World.AddWork]
+
 	foreseen     *Runaway // see [World.CutShort]
 	pendingAtEnd int      // messages and timers, at its onset
 }
@@ -158,6 +161,7 @@ func (w *World) checkLimits(a *Actor, t *Timer) {
 	l, events := &w.limits, w.counts.Events
 	if events >= l.last.events+checkEvery {
 		w.checkGrowth(a != nil && t == nil)
+		w.sampleEvent(a, t)
 	}
 	w.checkPending()
 	l.next = l.last.events + checkEvery
@@ -263,14 +267,7 @@ func (w *World) countLate(a *Actor, t *Timer) {
 	if l.tally == nil {
 		l.tally = make(tallies)
 	}
-	switch {
-	case t != nil:
-		l.tally[t.describe()]++
-	case a != nil:
-		l.tally[a.Name+": "+w.current.kind.Name]++
-	default:
-		l.tally[w.current.kind.Name]++
-	}
+	l.tally[w.describeEvent(a, t)]++
 	if events < l.end {
 		return
 	}
@@ -288,9 +285,21 @@ func (w *World) countLate(a *Actor, t *Timer) {
 	w.stopRunaway(Runaway{Onset: l.calm, Message: message, Long: true})
 }
 
+// describeEvent names the current event by its actor and its kind. The arguments are those of tick.
+func (w *World) describeEvent(a *Actor, t *Timer) string {
+	switch {
+	case t != nil:
+		return t.describe()
+	case a != nil:
+		return a.Name + ": " + w.current.kind.Name
+	}
+	return w.current.kind.Name
+}
+
 // describe names a timer and its actor.
 func (t *Timer) describe() string {
-	if t.f == nil && t.actor.Process == nil { // it has crashed since
+	hasCrashed := t.f == nil && t.actor.Process == nil
+	if hasCrashed || t.actor.IsMachine() { // whose timers are all those of its host
 		return t.actor.Name + ": timer"
 	}
 	return t.actor.Name + ": timer " + t.Name()

@@ -99,7 +99,7 @@ func (a *Actor) transmit(now time.Duration, receiver *Actor, kind *Kind, m Messa
 	delivery := &w.current.delivery
 	from, to := int(a.id), int(receiver.id)
 	switch {
-	case receiver == a: // it arrives at once
+	case receiver.site == a.site: // it arrives at once
 		*delivery = simnet.Delivery{Copies: 1}
 		return delivery
 	case operation == nil:
@@ -145,7 +145,7 @@ func sizeOf(m Message) int {
 func (w *World) arrives(e entry) bool {
 	p := w.Packet(e.ref)
 	from, to := p.From.Node(), p.To.Node()
-	if from != to {
+	if w.actors[from].site != w.actors[to].site {
 		if ok, reason := w.network.Arrives(int(from), int(to), p.Kind.Network); !ok {
 			w.Drop(e.ref, reason.String())
 			return false

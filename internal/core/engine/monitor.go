@@ -11,7 +11,8 @@ import (
 type Monitor struct {
 	signals atomic.Uint32 // what the run has to answer before its next event
 	running atomic.Bool   // the world handles events
-	builds  atomic.Bool   // the binary is built again for machines, which can take minutes
+	news    atomic.Pointer[string]
+	builds  atomic.Bool // the binary is built again for machines, which can take minutes
 }
 
 // ProgramBuilds counts the programs that this process is building. Runs with machines take turns, so any of them may be
@@ -26,8 +27,21 @@ const (
 // Advanced reports whether the world has handled an event since the last call, or is
 // still waiting for the compiler.
 func (m *Monitor) Advanced() bool {
-	return m.signals.Or(advanceSignal)&advanceSignal == 0 || m.builds.Load() || ProgramBuilds.Load() > 0
+	return m.signals.Or(advanceSignal)&advanceSignal == 0 || m.Building()
 }
+
+// News says where the events of a long run come from, in words about the run, or is "".
+func (m *Monitor) News() string {
+	if news := m.news.Load(); news != nil {
+		return *news
+	}
+	return ""
+}
+
+func (m *Monitor) tell(news string) { m.news.Store(&news) }
+
+// Building reports whether the world waits for the compiler, or for another run that does.
+func (m *Monitor) Building() bool { return m.builds.Load() || ProgramBuilds.Load() > 0 }
 
 // SetBuilding says whether the world waits for something that takes long, and is no event.
 func (m *Monitor) SetBuilding(building bool) { m.builds.Store(building) }

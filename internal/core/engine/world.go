@@ -160,6 +160,17 @@ func (w *World) Go(name string, f func(p *Process)) NodeID {
 	return a.id
 }
 
+// GoBeside adds a process on the computer of a server, and starts it. No network is between the two. It has a number as
+// clients do, but is not among [World.Clients], so nobody waits for its end, and no fault aims at it.
+func (w *World) GoBeside(server NodeID, name string, f func(p *Process)) {
+	a := w.addActor(name)
+	a.body, a.site, a.Client = f, server, 1<<nodeBits+int(server)
+	w.boot(a)
+}
+
+// IsBeside reports whether [World.GoBeside] has added the actor.
+func (a *Actor) IsBeside() bool { return a.site != a.id }
+
 // Serve adds a server written as sequential code, and starts it.
 func (w *World) Serve(name string, f func(p *Process)) NodeID {
 	a := w.addActor(name)

@@ -19,6 +19,23 @@ func MayBe(t reflect.Type) bool {
 	return isText(t) && !isOwn(t) || t == reflect.TypeFor[map[string]any]()
 }
 
+// NumberTag returns where the messages of a type, which may be nil, have the number that alone decides their label. The size
+// is 0 if they have none.
+func NumberTag(t reflect.Type) (offset, size uintptr) {
+	if t == nil || t.Kind() != reflect.Struct || t.Size() <= unsafe.Sizeof(uintptr(0)) { // an interface may hold that itself
+		return 0, 0
+	}
+	l := layoutOf(t)
+	if len(l.tags) != 1 || len(l.bodies) > 0 {
+		return 0, 0
+	}
+	tag := t.Field(l.tags[0])
+	if zero := reflect.Zero(tag.Type); !zero.CanInt() && !zero.CanUint() {
+		return 0, 0
+	}
+	return tag.Offset, tag.Type.Size()
+}
+
 // Open returns the label of a message. It allocates nothing once it knows the types.
 func Open(message any) Label {
 	if object, ok := message.(map[string]any); ok {

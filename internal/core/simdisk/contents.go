@@ -26,6 +26,35 @@ type page [pageSize]byte
 type pageGroup struct {
 	number int
 	pages  *[groupSize / pageSize]*page
+	shared bool // the pages belong to a [Template], and must not change
+}
+
+// own gives a shared group pages that may be changed.
+func (g *pageGroup) own() {
+	if g.shared {
+		*g = g.copy()
+	}
+}
+
+func (g *pageGroup) copy() pageGroup {
+	pages := *g.pages
+	for i, p := range pages {
+		if p != nil {
+			pages[i] = new(*p)
+		}
+	}
+	return pageGroup{number: g.number, pages: &pages}
+}
+
+// clone returns contents with the same bytes, which change independently.
+func (c *contents) clone() contents {
+	groups := slices.Clone(c.groups)
+	for i := range groups {
+		if !groups[i].shared {
+			groups[i] = groups[i].copy()
+		}
+	}
+	return contents{head: slices.Clone(c.head), groups: groups}
 }
 
 // group returns the index of the group that contains the offset, or where it
@@ -53,8 +82,9 @@ func (c *contents) page(offset int) *page {
 func (c *contents) setPage(offset int, p *page) {
 	i, found := c.group(offset)
 	if !found {
-		c.groups = slices.Insert(c.groups, i, pageGroup{offset / groupSize, new([groupSize / pageSize]*page)})
+		c.groups = slices.Insert(c.groups, i, pageGroup{number: offset / groupSize, pages: new([groupSize / pageSize]*page)})
 	}
+	c.groups[i].own()
 	c.groups[i].pages[offset%groupSize/pageSize] = p
 }
 
@@ -99,7 +129,11 @@ func (c *contents) write(p []byte, offset int) {
 		p, offset = p[n:], offset+n
 	}
 	for len(p) > 0 {
-		at := c.page(offset)
+		var at *page
+		if i, found := c.group(offset); found {
+			c.groups[i].own()
+			at = c.groups[i].pages[offset%groupSize/pageSize]
+		}
 		if at == nil {
 			at = new(page)
 			c.setPage(offset, at)
@@ -143,7 +177,9 @@ func (c *contents) cut(size int) []removedPage {
 	var removed []removedPage
 	first := max(size, headSize)
 	start, _ := c.group(first)
-	for _, g := range c.groups[start:] {
+	for i := start; i < len(c.groups); i++ {
+		g := &c.groups[i]
+		g.own()
 		for j, p := range g.pages {
 			offset := g.number*groupSize + j*pageSize
 			if p == nil || offset+pageSize <= first {

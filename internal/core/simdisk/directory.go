@@ -49,17 +49,8 @@ func (n *Inode) Install(name string, node *Inode) {
 	n.disk.apply(nameChange{to: place{n, name}, node: node, replaced: n.entries[name]})
 }
 
-// Fill writes the contents of a file that is to be installed.
-func (n *Inode) Fill(data []byte) {
-	n.put(data, 0)
-	blocks := blocksOf(0, len(data))
-	n.written.add(blocks)
-	n.filled.add(blocks)
-	if n.installed > 0 {
-		n.installed = max(n.installed, blocks.to+1)
-	}
-	n.take(blocks)
-}
+// IsAsInstalled reports whether [Inode.Install] has given the file its name, and nobody has written to it since.
+func (n *Inode) IsAsInstalled() bool { return n.installed > 0 && n.writes == 0 }
 
 // Link gives a file or directory a name in the directory n. A directory can have
 // only one.

@@ -53,8 +53,7 @@ func (c cloner) inode(n *Inode) *Inode {
 	c.copies[n] = clone
 	clone.disk, clone.about, clone.parent = c.disk, nil, c.inode(n.parent)
 
-	clone.data = contents{}
-	n.data.each(func(offset int, p []byte) { clone.data.write(p, offset) })
+	clone.data = n.data.clone()
 	clone.pending, clone.old = slices.Clone(n.pending), slices.Clone(n.old)
 	clone.removed = slices.Clone(n.removed)
 	for i := range clone.removed {

@@ -39,7 +39,7 @@ func (n *Inode) copyTree(parent *Inode, copies map[*Inode]*Inode) *Inode {
 	if n.memory != nil {
 		n.collect(0, n.size) // the program's stores into its mapping
 	}
-	n.data.each(func(offset int, p []byte) { c.data.write(p, offset) })
+	c.data = n.data.clone()
 	c.taken, c.reserved = slices.Clone(n.taken), slices.Clone(n.reserved)
 	c.written, c.filled = slices.Clone(n.written), slices.Clone(n.written)
 

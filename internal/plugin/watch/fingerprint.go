@@ -51,6 +51,8 @@ func (d digest) addBytes(at unsafe.Pointer, size uintptr) digest {
 // can therefore be compared only within a process, and must not affect the trace. What messages of protocol buffers cache does
 // not count.
 type fingerprinter struct {
+	mapEntries int // that the latest fingerprint has visited
+
 	root   any
 	budget int         // how much more it may visit; negative if the value is too large
 	path   []step      // the pointers, slices and maps that led to the current value
@@ -77,6 +79,7 @@ type step struct {
 
 // fingerprint also returns how many values it has visited.
 func (p *fingerprinter) fingerprint(v any) (print digest, values int) {
+	p.mapEntries = 0
 	p.root, p.budget = v, fingerprintValues
 	print = p.dynamic(0, reflect.TypeOf(v), unsafe.Pointer(&p.root))
 	if p.budget < 0 {
@@ -190,6 +193,7 @@ func (p *fingerprinter) elements(d digest, l *layout, at unsafe.Pointer, n int) 
 // entries adds the hashes of a map's entries, so that their order does not matter.
 func (p *fingerprinter) entries(d digest, m reflect.Value) digest {
 	var sum digest
+	p.mapEntries += m.Len()
 	if m.Len() > 0 {
 		// The entries have no addresses, so each is copied.
 		keyType, valueType := m.Type().Key(), m.Type().Elem()

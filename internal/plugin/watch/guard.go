@@ -13,8 +13,8 @@ import (
 // guardWindow is for how many further sends and deliveries a message is watched after its own.
 const guardWindow = 64
 
-// A guard is the observer that detects messages that are changed after they were sent. It compares the fingerprint of a message when that is
-// delivered, and again when it leaves the window.
+// A guard is the observer that detects messages that are changed after they were sent. It compares the fingerprint of a message
+// when that leaves the window.
 //
 // That is cheap enough for every run, but does not show who has changed the message. A thorough guard, which is that of
 // sim.Options.Guard, also compares the whole window after each handler. It finds all that the other one finds.
@@ -41,6 +41,8 @@ const (
 	// So are the later ones, as long as those of their kind have had no more values than this.
 	valuesAtFirst  = 2048
 	valuesPerEvent = 4
+
+	valuesPerMapEntry = 32 // since reflection is slow
 
 	// Of the rest, one in so many is hashed. That differs between runs, so a search has a chance with each message.
 	sampledOneIn = 16
@@ -126,7 +128,7 @@ func (g *guard) send(sender *engine.Actor, p *engine.Packet) seal {
 	if g.thorough || g.samples(spent) {
 		print, values := g.fingerprint(m)
 		spent.messages++
-		spent.values += values
+		spent.values += values + valuesPerMapEntry*g.mapEntries
 		s.fingerprint, s.sampled = print, true
 	}
 
@@ -157,9 +159,9 @@ func (g *guard) deliver(p *engine.Packet, s seal) {
 		return
 	}
 	*place = guarded{s, p.Message, p.From.Node(), p.To.Node(), p.Kind}
-	g.begin(nil, "an unknown handler, before it arrived")
-	g.check(place)
-	if g.thorough {
+	if g.thorough { // the other guard sees a change when the message leaves the window
+		g.begin(nil, "an unknown handler, before it arrived")
+		g.check(place)
 		s.sending.delivered = true
 	}
 }

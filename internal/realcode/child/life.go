@@ -29,11 +29,14 @@ type System interface {
 	Recovered(Panic)
 	// Encrypted is that of [machine.System]. It is called only if the life is traced.
 	Encrypted(tag, plaintext []byte)
+	// Ticking is that of [machine.System].
+	Ticking(stack []runtime.Frame)
 
 	// After one of these the life must not run again.
 	Exited(code int)
 	Died(Death)
 	Unsupported(what string, stack []runtime.Frame)
+	Endless(what string, stack []runtime.Frame)
 	// GaveUp is Unsupported for a native program. The reason is the rest of a sentence about it.
 	GaveUp(reason string)
 }
@@ -85,7 +88,7 @@ func (r *Run) Start(s Start) (l *Life, err error) {
 	if !r.New && !l.debugged {
 		l.process = takeIdle(s.Binary)
 	}
-	if p := l.process; p != nil && p.lives == 1 && handsOverCores() && !p.shareCore() { // one life would not repay it
+	if p := l.process; p != nil && !p.shareCoreOnce() { // one short life would not repay it
 		p.close()
 		l.process = nil
 	}
@@ -96,7 +99,7 @@ func (r *Run) Start(s Start) (l *Life, err error) {
 	}
 	p := l.process
 	if s.Binary.Cgo || s.Binary.Native != nil { // such a process has no second life to wait for
-		if handsOverCores() && !l.debugged && !p.shareCore() {
+		if !l.debugged && !p.shareCoreOnce() {
 			defer p.close()
 			return nil, fmt.Errorf("starting %s: %s", s.Binary.Name, p.death().Text)
 		}
@@ -144,6 +147,9 @@ func (l *Life) Run(t machine.Turn) (next int64, points uint64) {
 		if points += reached; !goesOn {
 			l.over = true
 			return 0, points
+		}
+		if l.process.exchanges > manyExchanges && !l.debugged && !l.process.shareCoreOnce() {
+			panic(gone{})
 		}
 		t.Point -= min(t.Point, reached)
 		if l.next != 0 {
@@ -194,6 +200,12 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 			case upUnsupported:
 				l.system.Unsupported(string(m.bytes()), m.stack())
 				return 0, false
+			case upEndless:
+				l.process.lives = mostLives // it may have gigabytes
+				l.system.Endless(string(m.bytes()), m.stack())
+				return 0, false
+			case upTicking:
+				l.system.Ticking(m.stack())
 			default:
 				if !l.serveStub(kind, &m) {
 					return 0, false
@@ -214,6 +226,7 @@ func (l *Life) serve() (points uint64, goesOn bool) {
 func (l *Life) exchange() (m message, alive bool) {
 	p := l.process
 	l.runnable = false
+	p.exchanges++
 	l.run.waiting.Store(p)
 	m, alive = p.exchange()
 	if l.run.waiting.Swap(nil) == nil { // Run.Interrupt ends the process

@@ -34,6 +34,10 @@ const (
 	upGiveUp      // what it does that can't be simulated, a detail, the address of the instruction or 0
 	upThreadPause // the system call before which a thread pauses
 	upClock       // how far its latest reading of the clock is ahead of the turn
+
+	// Only a Go program has these.
+	upEndless // as upUnsupported, for a limit that it exceeds
+	upTicking // a stack
 )
 
 // The records of the parent. The last one of a message is downTurn, downGoOn or downAgain.

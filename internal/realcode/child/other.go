@@ -9,3 +9,6 @@ func Keep() (release func()) { return func() {} }
 
 // Interrupt does nothing where there are no child processes.
 func (r *Run) Interrupt() string { return "" }
+
+// Running returns 0 where there are no child processes.
+func (r *Run) Running() int { return 0 }

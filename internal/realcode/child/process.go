@@ -22,6 +22,10 @@ type process struct {
 	stderr *os.File // what its runtime prints when it dies
 	memory []byte   // shared
 	lives  int
+
+	exchanges    int  // in the turns of all lives
+	askedToShare bool // see shareCoreOnce
+
 	mapped []span
 	name   string // of the program that it runs
 
@@ -47,6 +51,7 @@ const childReads, childWrites, childSocket = 3, 4, 5
 // to it.
 var runtimeEnvironment = []string{
 	"SEEDBED_INTERNAL_CHILD=1", "GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,madvdontneed=0", "GOGC=400",
+	"GOMEMLIMIT=1536MiB", // so that the collector has run when the limit on its memory is checked
 	"GORACE=halt_on_error=1 atexit_sleep_ms=0",
 	"MALLOC_ARENA_MAX=1", // or what malloc does in C code would depend on the thread that the runtime has chosen
 }
@@ -187,4 +192,12 @@ func (r *Run) Interrupt() string {
 	defer late.Stop()
 	p.wait()
 	return fmt.Sprintf("the program of %s is running here:\n%s", p.name, ownStack(p.lastWords()))
+}
+
+// Running returns the ID of the process that the run is waiting for, or 0. Any goroutine may call it.
+func (r *Run) Running() int {
+	if p := r.waiting.Load(); p != nil {
+		return p.os.Pid
+	}
+	return 0
 }

@@ -39,6 +39,18 @@ var handsOverCores = sync.OnceValue(func() bool {
 	return major > 6 || major == 6 && minor >= 6
 })
 
+// manyExchanges through pipes cost more than the change to notifications.
+const manyExchanges = 100
+
+// shareCoreOnce calls shareCore, unless that has been done or would be of no use.
+func (p *process) shareCoreOnce() (usable bool) {
+	if p.askedToShare || !handsOverCores() {
+		return true
+	}
+	p.askedToShare = true
+	return p.shareCore()
+}
+
 // shareCore changes the [bell] of a waiting process to notifications, unless the kernel or a sandbox refuses them. It
 // reports whether the process is still of use.
 func (p *process) shareCore() (usable bool) {

@@ -1,6 +1,8 @@
 package host
 
 import (
+	"context"
+
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
@@ -20,9 +22,11 @@ type actor struct {
 	database Database        // nil unless it is one
 	api      ability.API     // nil unless it stands in for an outside API
 
-	commands []Command // the versions of its program, if it has any
-	tool     *tool     // runs in place of them, if it is not nil
-	mayExit  bool      // see [Host.ExpectStarts]
+	commands []Command                           // the versions of its program, if it has any
+	tool     *tool                               // runs in place of them, if it is not nil
+	probe    func(context.Context, string) error // of the one that has started last; may be nil
+	probed   bool                                // a process has been added to call it
+	mayExit  bool                                // see [Host.ExpectStarts]
 
 	overruns []overrun
 
@@ -81,6 +85,7 @@ func (a *actor) Start() {
 		a.startTool()
 		return
 	}
+	a.beginProbing()
 	a.start()
 }
 

@@ -5,6 +5,7 @@ package host
 import (
 	"time"
 
+	"seedbed.example/clock"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
@@ -20,6 +21,29 @@ type preparation struct {
 	purpose   any
 	dormant   map[engine.NodeID]bool // servers that start when a machine first sends them a packet
 	lastWoken time.Duration          // when the latest of them has; never if none
+}
+
+// PreparationChoices are benign, as those of a shrunk run are. But their random numbers are others, or such a run would draw
+// the same UUIDs and keys as its preparation.
+type PreparationChoices struct {
+	// IsRandom, if it is not nil, selects further choices that are random numbers.
+	IsRandom func(*choice.Topic) bool
+}
+
+// Choose implements [choice.Source].
+func (c PreparationChoices) Choose(topic *choice.Topic, index, n uint64) uint64 {
+	const seed = 0x9e3779b97f4a7c15
+	if topic.Domain == "machine random" || c.IsRandom != nil && c.IsRandom(topic) {
+		return choice.Seed(seed).Choose(topic, index, n)
+	}
+	return 0
+}
+
+// BeginInThePast turns the clocks of all servers back by a day, so that what they write is in the past of each run.
+func (w *Host) BeginInThePast() {
+	for _, id := range w.Servers() {
+		w.AdjustClock(id, func(c *clock.Clock, now time.Duration) { c.Jump(now, -24*time.Hour) })
+	}
 }
 
 // Aside calls f, within [Host.Prepare], with an empty world. That can have programs but no machines, since this

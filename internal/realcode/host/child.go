@@ -213,6 +213,12 @@ func (p *inChild) Unsupported(what string, stack []runtime.Frame) {
 	p.kill()
 }
 
+// Endless implements [child.System].
+func (p *inChild) Endless(what string, stack []runtime.Frame) {
+	p.reportEndless(what, stack)
+	p.kill()
+}
+
 // GaveUp implements [child.System].
 func (p *inChild) GaveUp(reason string) {
 	p.endOutput()

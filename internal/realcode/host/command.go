@@ -2,6 +2,7 @@ package host
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"io/fs"
@@ -24,6 +25,7 @@ type Command struct {
 	Stdout        io.Writer
 	CGOEnabled    string
 	Executable    string
+	Probe         func(ctx context.Context, host string) error
 }
 
 // program returns what a command runs, as the user has named it.

@@ -7,6 +7,7 @@ package host
 
 import (
 	"io/fs"
+	"runtime/debug"
 
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
@@ -50,6 +51,8 @@ type Host struct {
 	fullGrace    bool // see [Host.KeepGracePeriods]
 	preparation  preparation
 	sdk          sdk
+	ticks        ticks
+	endless      string // see [Host.Endless]
 
 	locations callstack.Locations // of system calls
 
@@ -127,6 +130,9 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 // close is called when the programs of the world have ended.
 func (w *Host) close() {
 	w.endMachines()
+	if w.endless != "" && w.machines { // or the next run would begin with gigabytes of garbage
+		debug.FreeOSMemory() //seedbed:allow the run is over
+	}
 	w.finishTraffic()
 	w.keepDumps()
 	w.closeDatabases()
@@ -135,9 +141,14 @@ func (w *Host) close() {
 	}
 }
 
+// Endless describes what a program has done until it exceeded a limit, or returns "". Each repetition of such a run would
+// take seconds, and gigabytes.
+func (w *Host) Endless() string { return w.endless }
+
 // AddEvidence implements [guests.Witness].
 func (w *Host) AddEvidence(all *evidence.Evidence) {
 	w.addSlowdowns(all)
+	w.addBusyTimer(all)
 	for _, a := range w.known {
 		if a.addressing.kept {
 			all.Omit("a new address of " + a.Name + ", in runs that use its address as a static one")

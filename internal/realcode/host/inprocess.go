@@ -222,6 +222,12 @@ func (p *inProcess) Unsupported(what string) {
 	machine.Leave()
 }
 
+// Endless implements [machine.System].
+func (p *inProcess) Endless(what string, stack []runtime.Frame) {
+	p.reportEndless(what, stack)
+	machine.Leave()
+}
+
 // Shares implements [machine.System].
 func (p *inProcess) Shares(kind, what string) {
 	stack := callstack.Callers(1)

@@ -10,16 +10,20 @@ import (
 // WriteInputs writes a text that changes with the commands of the world, their files, and the schemas of its databases.
 func (w *Host) WriteInputs(out io.Writer) {
 	for _, c := range w.commands {
-		fmt.Fprintf(out, "%q %q %q\n", c.Args, c.Env, c.Stdin)
-		if c.Files != nil {
-			writeFileHashes(out, c.Files)
-		}
+		c.writeInputs(out)
 	}
 	for _, a := range w.actors() {
 		database := w.Database(int(a.ID()))
 		if database != nil {
 			fmt.Fprintln(out, database.Identity())
 		}
+	}
+}
+
+func (c *Command) writeInputs(out io.Writer) {
+	fmt.Fprintf(out, "%q %q %q\n", c.Args, c.Env, c.Stdin)
+	if c.Files != nil {
+		writeFileHashes(out, c.Files)
 	}
 }
 

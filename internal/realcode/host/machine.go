@@ -3,6 +3,7 @@
 package host
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -96,6 +97,16 @@ func (w *Host) Run(p *engine.Process, f func()) {
 	if a.RepeatsRequest() {
 		a.startProgram().call(f)
 	}
+}
+
+// Within is like [Host.Run] for a function with a context, which ends after a timeout.
+func (w *Host) Within(p *engine.Process, timeout time.Duration, f func(context.Context) error) (err error) {
+	w.Run(p, func() {
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
+		defer cancel()
+		err = f(ctx)
+	})
+	return err
 }
 
 // A program runs on the machine of a node or process.

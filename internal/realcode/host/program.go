@@ -24,6 +24,7 @@ import (
 	"seedbed.example/internal/plugin/connections"
 	"seedbed.example/internal/realcode/linux"
 	"seedbed.example/internal/realcode/machine"
+	"seedbed.example/internal/realcode/seeded"
 	"seedbed.example/internal/realcode/subnet"
 	"seedbed.example/internal/realcode/tcp"
 	"seedbed.example/sim/choice"
@@ -45,6 +46,8 @@ type linuxProgram struct {
 	done    atomic.Bool   // the function of call has returned
 	left    atomic.Bool   // it has ended its goroutine without returning
 	retries retries
+	written int       // bytes that it has written to files: see countWritten
+	prints  int       // its writes to the standard streams
 	failed  bool      // the disk has returned an error to it
 	ended   bool      // the program has ended without an error
 	thrown  any       // a panic that has to go on in the handler
@@ -74,6 +77,12 @@ type runner interface {
 	Wake(w *linux.Waiter)
 }
 
+// These cost about as much as so many events: see [engine.World.AddWork].
+const (
+	workOfCall  = 1
+	workOfStart = 300
+)
+
 // bootKernel begins a life of a machine. The command is nil if it has none. The caller adds the runner.
 func bootKernel(a *actor, c *Command) *linuxProgram {
 	p := &linuxProgram{actor: a}
@@ -91,6 +100,7 @@ func bootKernel(a *actor, c *Command) *linuxProgram {
 	} else {
 		p.kernel = linux.New(p, int(a.ID()))
 	}
+	p.host.AddWork(workOfStart)
 	p.observeRequests()
 	if a.host.WatchesDisks() {
 		p.kernel.WithholdPromises()
@@ -114,12 +124,13 @@ func (p *linuxProgram) prepare(c *Command) {
 	p.kernel.SetArguments(append([]string{p.Name}, c.Args...))
 	if l := p.lives; c.Files != nil && l.installer != c {
 		if l.installer = c; l.installed == nil {
-			l.installed = make(map[string]string)
+			l.installed = make(map[string]*seeded.File)
 		}
 		testinputs.Tree(c.Files)
 		if err := p.kernel.Install(c.Files, l.installed); err != nil {
 			p.host.cannotRun(fmt.Errorf("the Files of %s: %w", p.Name, err))
 		}
+		p.host.AddWork(uint64(len(l.installed)))
 	}
 	p.kernel.SetInput(c.Stdin)
 	p.stdout = c.Stdout
@@ -220,6 +231,7 @@ func (p *linuxProgram) kill() {
 // answer lets the kernel of a process answer a system call, and adds that to the hash and the trace.
 func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr, errno syscall.Errno) {
 	p.checkStores(call)
+	p.host.AddWork(workOfCall)
 	calls := p.host.Trace() != nil && p.host.Calls
 	description := ""
 	asserts := k.WritesToListener(call)
@@ -248,6 +260,9 @@ func (p *linuxProgram) answer(k *linux.Kernel, call *linux.Call) (result uintptr
 	result, errno = k.Call(call)
 	if errno == 0 && later != nil {
 		p.host.HashBytes(later[:min(int(result), len(later))])
+	}
+	if errno == 0 && call.Writes() {
+		p.countWritten(k, call, int(result))
 	}
 	if errno == syscall.EIO || errno == syscall.ENOSPC {
 		p.noteDiskError()

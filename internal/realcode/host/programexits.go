@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/crashloop"
+	"seedbed.example/internal/realcode/seeded"
 	"seedbed.example/internal/realcode/startup"
 	"seedbed.example/sim/choice"
 )
@@ -25,9 +26,9 @@ type lives struct {
 
 	leftOut string // see child.Binary.LeftOut
 
-	previous  program           // whose kernel the one that starts takes over
-	installer *Command          // whose files were copied to the disk last
-	installed map[string]string // see [linux.Kernel.Install]
+	previous  program                 // whose kernel the one that starts takes over
+	installer *Command                // whose files were copied to the disk last
+	installed map[string]*seeded.File // see [linux.Kernel.Install]
 
 	delays   *choice.Stream // see [actor.startChoices]
 	delaysOf uint32         // the life that they are for

@@ -27,8 +27,12 @@ func (w *Host) MayHaveLeaked(later *engine.World) bool {
 	return w.isolation.MayHaveLeaked(Of(later).isolation)
 }
 
-// isUnsettled reports whether later runs with the same choices would differ from this one: see [Host.Repeat].
-func isUnsettled(r guests.Run) bool { return Of(r.World()).Repeat() }
+// isUnsettled reports whether later runs with the same choices would differ from this one: see [Host.Repeat]. A
+// program that has exceeded a limit would do so in them too.
+func isUnsettled(r guests.Run) bool {
+	w := Of(r.World())
+	return w.Repeat() && w.endless == ""
+}
 
 func settleMachines(s guests.Series, unsettled guests.Run) (guests.Run, error) {
 	again, err := s.Again(unsettled.Surroundings())

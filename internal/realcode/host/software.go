@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/realcode/seeded"
 )
 
 // A software is the [life.Software] of an actor that runs real code.
@@ -22,7 +23,7 @@ func (s software) HasLostData() bool { return s.lives != nil && s.lives.Damaged 
 // must also forget those that came later.
 func (s software) Snapshot() (restore func()) {
 	var installer *Command
-	var installed map[string]string
+	var installed map[string]*seeded.File
 	if s.lives != nil {
 		installer, installed = s.lives.installer, maps.Clone(s.lives.installed)
 	}

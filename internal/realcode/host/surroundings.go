@@ -20,6 +20,7 @@ func (w *Host) Children() *child.Run {
 type Watch struct {
 	Claim    machine.Claim
 	Children atomic.Pointer[child.Run] // nil until a world has a program; those of the latest, if the run is repeated
+	Timers   atomic.Pointer[string]    // says which code the timers wake; nil until many have fired
 }
 
 // NewWatch returns the watch for a run that may have real code.

@@ -37,7 +37,7 @@ func (p *linuxProgram) operationOf(k *linux.Kernel, call *linux.Call) (*actor, e
 	o := k.Operation(call)
 	server, otherEnd := p.actor, o.Peer
 	switch {
-	case o.Name == "":
+	case o.Name == "", p.IsBeside(), o.Peer != 0 && p.host.actor(engine.NodeID(o.Peer)).IsBeside(): // a probe is no client
 		return nil, engine.Operation{}
 	case p.Client != 0 && o.Name == opkind.Send && o.Peer != 0:
 		server, o.Name = p.host.actor(engine.NodeID(o.Peer)), opkind.Request

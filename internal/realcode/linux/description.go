@@ -54,6 +54,15 @@ func (c *Call) Written() []byte {
 	return nil
 }
 
+// Writes reports whether a call writes to the descriptor in its first argument, and returns a number of bytes.
+func (c *Call) Writes() bool {
+	switch c.Number {
+	case syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_WRITEV, syscall.SYS_PWRITEV:
+		return true
+	}
+	return false
+}
+
 // Repeatable reports whether the result of a call is the same in each run. Addresses are not. Nor are the lengths of
 // what a native program reads about the directory of its script, which differs from one checkout to the next.
 func (k *Kernel) Repeatable(c *Call) bool {

@@ -334,3 +334,13 @@ func (f *file) seek(to int64, whence int) (uintptr, syscall.Errno) {
 	f.position = to
 	return uintptr(to), 0
 }
+
+// IsFile reports whether a descriptor is one of a file on the disk.
+func (k *Kernel) IsFile(number int) bool {
+	d := k.descriptor(number)
+	if d == nil {
+		return false
+	}
+	_, ok := d.object.(*file)
+	return ok
+}

@@ -6,10 +6,12 @@
 package machine
 
 import (
+	"runtime"
 	"slices"
 	"unsafe"
 
 	"seedbed.example/internal/base/module"
+	"seedbed.example/internal/core/callstack"
 )
 
 // A System is what a program runs on. Its methods are called in a goroutine of the program, which
@@ -38,10 +40,19 @@ type System interface {
 	// Unsupported is called when the program does what no simulated machine can, such as "calls C
 	// code". It must call [Leave].
 	Unsupported(what string)
+	// Endless is called when the program exceeds a limit, and so probably does something without end. What continues a
+	// sentence that begins with the program. It must call [Leave].
+	Endless(what string, stack []runtime.Frame)
+	// Ticking is called for one in [TicksPerSample] of the moments at which timers wake goroutines, with the stack of one.
+	// It is the only method that is called outside of the program.
+	Ticking(stack []runtime.Frame)
 	// Shares is called when the program needs something that it would share with the test or other programs. Kind is
 	// a few words, and what continues a sentence that begins with the program.
 	Shares(kind, what string)
 }
+
+// TicksPerSample is sbRoundsPerSample of the runtime.
+const TicksPerSample = 256
 
 // A Program is a running program.
 type Program struct {
@@ -96,6 +107,9 @@ var toolchain struct {
 
 	blocked func(machine unsafe.Pointer) []Blocked
 	reads   []rawRead
+
+	endless func(what string, stack []uintptr)
+	ticking func(stack []uintptr)
 }
 
 // memoryFunctions are those of the runtime with which the variables of programs are exchanged.
@@ -116,6 +130,8 @@ func answerRuntime() {
 	toolchain.exit = func(code int, panicked any) { running.system.Exit(code, panicked) }
 	toolchain.recovered = func(text string, ofRuntime bool) { running.system.Recovered(text, ofRuntime) }
 	toolchain.encrypted = func(tag, plaintext []byte) { running.system.Encrypted(tag, plaintext) }
+	toolchain.endless = func(what string, stack []uintptr) { running.system.Endless(what, callstack.Frames(stack)) }
+	toolchain.ticking = func(stack []uintptr) { running.system.Ticking(callstack.Frames(stack)) }
 	toolchain.wrong = func(what string) { running.system.Unsupported(what) }
 	toolchain.pause = func(long int64) bool { return !holdsSharedLock() && running.system.MayPause(long) }
 	toolchain.rare = func(site, pass uint64) int64 { return running.system.Rare(site, pass) }
@@ -176,8 +192,8 @@ type Turn struct {
 	OneIn, Salt uint64
 }
 
-// Run lets the program run until all its goroutines are blocked. It returns when the program's next
-// timer is due on the monotonic clock, 0 if there is none, and how many scheduling points the
+// Run lets the program run until all its goroutines are blocked. It returns when the program needs its
+// next turn on the monotonic clock, 0 if it has no timer, and how many scheduling points the
 // goroutines have reached.
 func (p *Program) Run(t Turn) (next int64, points uint64) {
 	if toolchain.idle(p.bubble, t.Now) {

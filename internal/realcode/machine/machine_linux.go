@@ -17,7 +17,7 @@ const simulation = 0x5eedbed
 
 // revision is that of the changed runtime which this package needs. A seedbed command of another release may have
 // built the binary with another one.
-const revision = 7
+const revision = 8
 
 // Require makes sure that programs can run. If the binary is not fit for them, Require builds it again and runs that
 // in place of this one, with the same arguments.

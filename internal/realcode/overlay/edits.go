@@ -201,7 +201,8 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 
 	{file: "runtime/time.go", anchor: "		sec = bubble.now / (1000 * 1000 * 1000)\n		nsec = int32(bubble.now % (1000 * 1000 * 1000))\n",
 		instead: "		if bubble.sb.machine.on {\n			return bubble.machineNow()\n		}\n		now := bubble.sbNow()\n		sec, nsec = now/1e9, int32(now%1e9)\n"},
-	{file: "runtime/time.go", anchor: "	isChan ", before: "	sbLead int64 // see synctestBubble.lead\n"},
+	{file: "runtime/time.go", anchor: "	isChan ", before: "	sbLead int64 // see synctestBubble.lead\n	sbShort bool // see sbShortTimer\n"},
+	{file: "runtime/time.go", anchor: "		next = t.when + t.period*(1+delay/t.period)\n", instead: "		next = t.sbNextTick(delay)\n"},
 	{file: "runtime/time.go", anchor: "	if when <= 0 {\n		throw(\"timer when must be positive\")\n", before: "	when = t.sbRound(when)\n"},
 
 	// What a test prints does not change its run.
@@ -466,6 +467,7 @@ func sbRaceIgnoresSync(gp *g, ignores bool) {
 	{file: "runtime/stack.go", anchor: "	if newsize > maxstacksize || newsize > maxstackceiling {",
 		instead: "	if !sbGrows(gp, newsize) && (newsize > maxstacksize || newsize > maxstackceiling) {"},
 	{file: "runtime/stack.go", anchor: "		if gp.preemptShrink {\n", before: "		sbPreempted(gp)\n"},
+	{file: "runtime/mheap.go", anchor: "typ spanAllocType, spanclass spanClass) (s *mspan) {\n", after: "	sbAllocates(npages)\n"},
 	{file: "runtime/chan.go", anchor: "		fatal(\"send on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"receive on synctest", before: "		sbStrayChannel()\n", every: true},
 	{file: "runtime/chan.go", anchor: "		fatal(\"close of synctest", before: "		sbStrayChannel()\n"},

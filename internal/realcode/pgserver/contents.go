@@ -1,6 +1,7 @@
 package pgserver
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -22,7 +23,8 @@ type contents struct {
 
 type table struct {
 	oid, name string
-	rows      []byte // as messages for COPY
+	rows      []byte     // as messages for COPY
+	relations []relation // nil unless its files are put back, and not its rows
 }
 
 // firstUserOID is FirstNormalObjectId.
@@ -49,6 +51,7 @@ func (s *Server) saveContents() (err error) {
 	if len(causes) > 0 {
 		setNeedsOwn(s.key, causes)
 	}
+	c.findRelations(s)
 	s.adminSession().End()
 	if s.witness != nil { // the shutdown would wait for it
 		s.witness.End()
@@ -73,7 +76,7 @@ func (c *contents) readRows(s *Server) (catalog []string) {
 		case row[3] == "f":
 			catalog = append(catalog, oid)
 		case row[2] == "r":
-			c.tables = append(c.tables, table{oid, name, s.adminSession().copyOut(name)})
+			c.tables = append(c.tables, table{oid: oid, name: name, rows: s.adminSession().copyOut(name)})
 		default:
 			for _, state := range s.Ask("select last_value, is_called from " + name) {
 				sequences = append(sequences, fmt.Sprintf("(%s, '%s'::int8, '%s'::bool)", oid, state[0], state[1]))
@@ -158,12 +161,17 @@ func (s *Server) undo() bool {
 		return false
 	}
 	var changed []table
+	var large []relation
 	for i, t := range c.tables {
-		if counts[1+i][0] != c.counts[1+i][0] {
+		switch {
+		case counts[1+i][0] == c.counts[1+i][0]:
+		case t.relations != nil:
+			large = append(large, t.relations...)
+		default:
 			changed = append(changed, t)
 		}
 	}
-	if err := c.reload(s, changed); err != nil {
+	if err := errors.Join(s.copyBack(large), c.reload(s, changed)); err != nil {
 		s.fail(fmt.Errorf("restoring the rows: %w", err))
 	}
 	return true

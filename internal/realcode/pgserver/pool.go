@@ -71,12 +71,24 @@ func Acquire(ctx context.Context, c Config) (s *Server, err error) {
 // Own reports whether the run has a server that no other run has used.
 func (s *Server) Own() bool { return s.own }
 
-// Connects is called with the database of each session. Only the configured one is put back without a restart.
+// Connects is called with the database of each session. Only the configured one is put back without a restart. But many
+// programs first ask the database "postgres" whether theirs exists, and to read there leaves nothing to put back.
 func (s *Server) Connects(database string) {
-	if database != s.Database {
-		s.page.needsOwn = 1
-		s.addCause(Cause{What: "a connection to another database", Example: database, Remedy: oneDatabase})
+	if database != s.Database && database != "postgres" {
+		s.usesOtherDatabase("a connection to", database)
 	}
+}
+
+// Wrote is called with the database of a session that has written.
+func (s *Server) Wrote(database string) {
+	if database != s.Database {
+		s.usesOtherDatabase("a write to", database)
+	}
+}
+
+func (s *Server) usesOtherDatabase(how, database string) {
+	s.page.needsOwn = 1
+	s.addCause(Cause{What: how + " another database", Example: database, Remedy: oneDatabase})
 }
 
 // Release ends a run, whose sessions must have ended unless it has its own server. It reports whether the run has

@@ -39,6 +39,7 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 	}
 	actions := slices.DeleteFunc(slices.Clone(failing.Actions), func(a *steps.Action) bool { return !distinct[a] })
 	candidates := withoutAsides(actions, focus)
+	candidates = slices.DeleteFunc(candidates, isProbing)
 	if focus.Load {
 		candidates = slices.DeleteFunc(candidates, func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
 	}
@@ -54,6 +55,10 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 	}
 	return s
 }
+
+// isProbing reports whether an action belongs to the request of a liveness probe, of which there is one every few seconds.
+// What matters is only what the probe says when it restarts its server.
+func isProbing(a *steps.Action) bool { return a.Task.OfProbe && a.Kind != steps.Prints }
 
 // isLandmark reports whether an action is shown whatever it says.
 func isLandmark(a *steps.Action) bool {

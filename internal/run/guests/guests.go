@@ -7,6 +7,7 @@ package guests
 import (
 	"time"
 
+	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/plugin/watch"
@@ -60,5 +61,21 @@ func Evidence(w *engine.World) evidence.Evidence {
 	all := watch.Examined(w).Sum()
 	versions.AddEvidence(w, &all)
 	Of(w).AddEvidence(&all)
+	addLongRun(w, &all)
 	return all
+}
+
+// addLongRun says where the events of a run come from, if they take about a second.
+func addLongRun(w *engine.World, all *evidence.Evidence) {
+	many := uint64(2_000_000)
+	if !Of(w).Inventory().IsEmpty() {
+		many = 100_000
+	}
+	if w.Counts().Events >= many {
+		all.AddSlowdown(evidence.Slowdown{
+			Cause:   "a run has more than " + prose.Large(many) + " events, mostly",
+			Example: w.Busiest(),
+			Remedy:  "Longer intervals, a shorter span or fewer operations make runs faster.",
+		})
+	}
 }

@@ -3,10 +3,12 @@ package runner
 import (
 	"time"
 
+	"seedbed.example/checkers"
 	"seedbed.example/internal/core/choicelog"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/internal/run/shadow"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
 )
@@ -55,6 +57,14 @@ type Config struct {
 
 	// LowLimits makes a cheap trial of whether the run runs away: see [engine.World.LowerLimits]. No file has it.
 	LowLimits bool `json:"-"`
+
+	// SparesSecondNodes checks invariants only in memory, which changes no trace. No file has it: see [Config.LookFor].
+	SparesSecondNodes bool `json:"-"`
+}
+
+// LookFor lets a run leave out costly checks that can't show a violation again.
+func (c *Config) LookFor(v *checkers.Violation) {
+	c.SparesSecondNodes = !shadow.IsNeededFor(v.Checker, v.Message)
 }
 
 // source returns the source that answers the choices of a run, and the part of it that has the overrides, if

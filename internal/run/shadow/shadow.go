@@ -11,6 +11,7 @@ package shadow
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
@@ -52,7 +53,19 @@ func Of(w *engine.World) *Nodes {
 var errSameNode = errors.New("its function returns the same node at each start")
 
 // WantSecondNodes is called while a world is built.
-func (w *Nodes) WantSecondNodes() { w.wanted = true }
+func (w *Nodes) WantSecondNodes() { w.wanted = !w.SparesSecondNodes() }
+
+// Forgets is in the message of each violation that a second node has shown. Repro files have those messages.
+const Forgets = "would restart without"
+
+// IsNeededFor reports whether a violation takes second nodes. A run that looks for any other one can do without them, which
+// may be a hundred times as fast.
+func IsNeededFor(checker, message string) bool {
+	return checkname.Is(checker, checkname.Invariant) && strings.Contains(message, Forgets)
+}
+
+// SparesSecondNodes reports whether the run looks for a violation that needs none.
+func (w *Nodes) SparesSecondNodes() bool { return surroundings.Of(w.World).SparesSecondNodes }
 
 // NeedsTwin reports whether a world that has just been built is to become the twin of one that is built again.
 func (w *Nodes) NeedsTwin() bool {

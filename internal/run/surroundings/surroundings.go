@@ -30,6 +30,9 @@ type Run struct {
 	// NoSecondNodes keeps invariants from starting a node on a copy of a disk.
 	NoSecondNodes bool
 
+	// SparesSecondNodes is that of the configuration of the run.
+	SparesSecondNodes bool
+
 	// Processes says in which processes programs run.
 	Processes Processes
 

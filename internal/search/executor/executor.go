@@ -16,6 +16,7 @@ import (
 	"seedbed.example/internal/plugin/conduct/steer"
 	"seedbed.example/internal/realcode/child"
 	"seedbed.example/internal/realcode/host"
+	"seedbed.example/internal/realcode/seeded"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/run/sabotage"
@@ -26,7 +27,7 @@ import (
 type Executor struct {
 	Scenario   *runner.Scenario
 	Workers    int           // concurrent runs of a pool; 0 means one per core
-	StuckAfter time.Duration // real time without an event after which a run is given up; 0 means [DefaultStuckAfter]
+	StuckAfter time.Duration // time without an event after which a run is given up; 0 means [DefaultStuckAfter]
 
 	// Sabotage breaks each run on purpose, unless it is "". It is no part of a run's description, so that no such failure
 	// can be saved.
@@ -48,6 +49,9 @@ type Executor struct {
 
 	// Observe, if not nil, is called with each result that a pool gets in this process, from any goroutine.
 	Observe func(*runner.Result)
+
+	// Slow, if not nil, gets a sentence about each run in this process that takes long, from any goroutine.
+	Slow func(notice string)
 
 	pool *Pool // that makes its runs with this executor, or nil
 }
@@ -146,7 +150,7 @@ func (e Executor) run(ctx context.Context, config runner.Config, around surround
 	}
 	dog := &watchdog{
 		pool: e.pool, seed: &config.Seed, watch: around.Watch,
-		stuckAfter: e.stuckAfter(), done: make(chan struct{}),
+		slow: e.Slow, stuckAfter: e.stuckAfter(), done: make(chan struct{}),
 	}
 	config.Monitor = &dog.monitor
 	if around.BreakAt == 0 { // whoever steps through a handler wants to see what it prints
@@ -166,10 +170,20 @@ func (e Executor) run(ctx context.Context, config runner.Config, around surround
 	if result == nil && runErr == nil { // the call has not returned
 		return nil, exitError(config.Seed, around.Watch)
 	}
+	if result != nil && host.Of(result.World).Endless() != "" {
+		return nil, &StuckError{Seed: &config.Seed, Limit: host.Of(result.World).Endless(), pool: e.pool}
+	}
 	return result, runErr
 }
 
 func (e Executor) stuckAfter() time.Duration { return cmp.Or(e.StuckAfter, DefaultStuckAfter) }
 
-// KeepProcesses lets later runs use the processes of programs again, until release is called.
-func KeepProcesses() (release func()) { return child.Keep() }
+// KeepProcesses lets later runs use the processes of programs again, and the files that they start with, until release is
+// called.
+func KeepProcesses() (release func()) {
+	releaseChildren, releaseFiles := child.Keep(), seeded.Keep()
+	return func() {
+		releaseChildren()
+		releaseFiles()
+	}
+}

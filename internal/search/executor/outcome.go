@@ -34,6 +34,7 @@ type Outcome struct {
 	Nodes      int // servers that can have faults
 	Operations int
 	Counts     sim.Counts
+	Work       uint64 // the events, and what else has taken time
 	Hash       sim.Hash
 
 	// These are for the judge and the strategy. Trials lack them.
@@ -96,6 +97,7 @@ func outcomeOf(r *runner.Result, trial bool) *Outcome {
 	o := &Outcome{
 		Verdict: r.Verdict, Reason: run.WhyUnknown(), Violations: r.Violations,
 		Values: r.Values, Plan: r.Plan, Nodes: r.Servers, Operations: r.Operations, Counts: r.Counts, Hash: r.Hash,
+		Work: r.World.Work(),
 	}
 	if len(r.Violations) > 0 {
 		o.Excess = r.Violations[0].Excess

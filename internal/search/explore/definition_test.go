@@ -37,10 +37,10 @@ func TestSpecsHaveEveryField(t *testing.T) {
 		others   string
 	}{
 		{reflect.TypeFor[runner.Config](), reflect.TypeFor[runspec.RunSpec](),
-			"Source Record Calls Cover Decisions Monitor Sweep Script KeepLimits LowLimits Drawn"},
+			"Source Record Calls Cover Decisions Monitor Sweep Script KeepLimits LowLimits Drawn SparesSecondNodes"},
 		{reflect.TypeFor[Hunt](), reflect.TypeFor[store.HuntSpec](),
 			"Config Seeds Corpus Workers KeepGoing StuckAfter Enough StopIfUnsupported Process Observe Progress Sabotage isPart " +
-				"Test resumable"},
+				"Test resumable Slow"},
 	} {
 		for f := range c.of.Fields() {
 			if _, has := c.spec.FieldByName(f.Name); has == slices.Contains(strings.Fields(c.others), f.Name) {

@@ -52,6 +52,9 @@ type Hunt struct {
 	// Observe, if not nil, is called with the result of each run that this process makes, from any goroutine.
 	Observe func(*runner.Result)
 
+	// Slow is as in [executor.Executor].
+	Slow func(notice string)
+
 	// Progress, if not nil, is called after every run, in the order of the runs
 	// and from a single goroutine.
 	Progress func(*Report)

@@ -23,7 +23,7 @@ func (h *Hunt) search() (strategy.Search, error) {
 func (h *Hunt) executor() executor.Executor {
 	return executor.Executor{
 		Scenario: h.Scenario, Workers: h.Workers, StuckAfter: h.StuckAfter, Process: h.Process, Observe: h.Observe,
-		Sabotage: h.Sabotage, Test: h.Test,
+		Sabotage: h.Sabotage, Test: h.Test, Slow: h.Slow,
 	}
 }
 

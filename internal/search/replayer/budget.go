@@ -24,6 +24,15 @@ type budget struct {
 	events uint64
 }
 
+// wholeBudgets is how many saved failures of a test get a whole search each. More of them share that much.
+const wholeBudgets = 10
+
+// share returns the part of a budget that one saved failure gets.
+func (o Options) share(b budget) budget {
+	files := max(o.Files, wholeBudgets)
+	return budget{runs: max(b.runs*wholeBudgets/files, 1), events: b.events * wholeBudgets / uint64(files)}
+}
+
 // isCostly reports whether a run has real code, and so takes many times as long as one of state machines.
 func isCostly(r *runner.Result) bool {
 	return !r.Inventory().IsEmpty()
@@ -44,6 +53,7 @@ func (s *search) nearbyBudget() budget {
 	case s.Listed != nil:
 		b.events = eventsBesideList
 	}
+	b = s.how.share(b)
 	if len(s.gone) > 0 { // most runs have wrong guesses at those names
 		b.runs *= runsPerBestGuess
 	}

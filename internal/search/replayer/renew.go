@@ -25,6 +25,9 @@ type Options struct {
 	Parameters runner.Values
 	HasPlan    bool
 
+	// Files is how many saved failures the test has, if that is known. Many of them get shorter searches.
+	Files int
+
 	// For, unless it is 0, is the real time for which the search near a saved failure goes on after its usual runs. From says
 	// with which of its runs it begins, so that each night can have others.
 	For  time.Duration

@@ -54,7 +54,7 @@ func (s *search) run(ctx context.Context, numberings []savedRun) error {
 	guess := func(ctx context.Context, b budget) error { return s.playGuesses(ctx, numberings, b) }
 	if s.Listed != nil {
 		parts = append(parts, guess)
-		if err := guess(ctx, budget{guessRuns, guessEvents}); err != nil || s.found != nil {
+		if err := guess(ctx, s.how.share(budget{guessRuns, guessEvents})); err != nil || s.found != nil {
 			return err
 		}
 	}
@@ -196,7 +196,7 @@ func (s *search) varyPlan(ctx context.Context, b budget) error {
 		if o.Verdict == checkers.Holds {
 			s.held++
 		}
-		events += o.Counts.Events
+		events += o.Work
 		if events >= b.events {
 			break
 		}

@@ -7,31 +7,44 @@ const DefaultShrinkRuns = 30_000
 
 // A budget limits a shrink. It counts work and not time, so that a busy computer gives the same result.
 type budget struct {
-	runs   int
-	events uint64 // of all runs together
+	runs int
+	work uint64 // of all runs together, in events: see [executor.Outcome.Work]
+
+	// patience, unless it is 0, ends the shrink after so much work in vain.
+	patience uint64
 
 	// enough, unless it is 0, replaces runs once the run is tiny. The rest would go to single latencies.
 	enough int
 
-	// passingRuns, unless it is 0, limits the events to those of so many runs that hold. Runs that need an outage of minutes
+	// passingRuns, unless it is 0, limits the work to that of so many runs that hold. Runs that need an outage of minutes
 	// have many times as many.
 	passingRuns uint64
 }
 
-// The default budgets. Each is a minute of one core at most, since an event of real code costs much more than one of a
+// The default budgets. Each is about half a minute of one core at most, since an event of real code costs much more than one of a
 // state machine, and so does the start of a process or a database.
 var (
-	nodesBudget    = budget{runs: DefaultShrinkRuns, events: 8_000_000}
-	machinesBudget = budget{runs: 5000, events: 6_000_000}
-	programsBudget = budget{runs: 2000, events: 1_500_000}
-	databaseBudget = budget{runs: 300, events: 1_000_000, enough: 90}
+	nodesBudget    = budget{runs: DefaultShrinkRuns, work: 8_000_000}
+	machinesBudget = budget{runs: 5000, work: 6_000_000, patience: 1_500_000}
+	programsBudget = budget{runs: 2000, work: 2_000_000, patience: 500_000}
+	databaseBudget = budget{runs: 300, work: 1_000_000, patience: 300_000, enough: 90}
+
+	// A list of steps is made of the result, and deleting steps gains more than further random runs.
+	beforeListBudget = budget{runs: DefaultShrinkRuns, work: 4_000_000}
 
 	// Only a large world has a long stall, and its events cost the most. Its list is shrunk with cheaper trials.
-	longStallBudget = budget{runs: DefaultShrinkRuns, events: 800_000}
+	longStallBudget = budget{runs: DefaultShrinkRuns, work: 800_000}
 )
 
 // leastRuns are made however long they are. With fewer, a shrink could not even remove the faults of a long plan.
 const leastRuns = 50
+
+// Runs that are very long get only so many, once they have used the budget several times over.
+const fewestRuns, mostOverdraft = 15, 2
+
+// runsInVain is how many candidates in a row must have held before a shrink gives up. Delta debugging tries that many
+// halves and quarters without success, and then goes on well.
+const runsInVain = 25
 
 // spent reports whether the budget of the shrink is used up.
 func (sh *shrinker) spent() bool {
@@ -39,10 +52,16 @@ func (sh *shrinker) spent() bool {
 	if b.enough > 0 && runs >= b.enough && sizeOf(sh.shrunk.Result).tiny() {
 		return true
 	}
-	if b.passingRuns > 0 && sh.passingEvents > 0 && runs >= leastRuns/2 && sh.events >= b.passingRuns*sh.passingEvents {
+	if b.passingRuns > 0 && sh.passingWork > 0 && runs >= leastRuns/2 && sh.work >= b.passingRuns*sh.passingWork {
 		return true
 	}
-	return runs >= b.runs || runs >= leastRuns && sh.events >= b.events
+	if b.patience > 0 && runs-sh.gained.runs >= runsInVain && sh.work-sh.gained.work >= b.patience {
+		return true
+	}
+	if runs >= fewestRuns && sh.work/mostOverdraft >= b.work {
+		return true
+	}
+	return runs >= b.runs || runs >= leastRuns && sh.work >= b.work
 }
 
 // newBudget returns the budget for the runs of this shrink.
@@ -57,15 +76,21 @@ func (sh *shrinker) newBudget() budget {
 		b = machinesBudget
 	case sh.longStall:
 		b = longStallBudget
+	case sh.endsInList():
+		b = beforeListBudget
 	}
 	if sh.Runs > 0 {
-		return budget{runs: sh.Runs, events: ^uint64(0)}
+		return budget{runs: sh.Runs, work: ^uint64(0)}
+	}
+	if sh.Patient {
+		const factor = 4
+		return budget{runs: b.runs, work: factor * b.work}
 	}
 	if sh.service && sh.Search > 0 {
 		b = b.inProportionTo(sh.Search, sh.Searched)
 	}
 	b.runs = max(b.runs/max(sh.Haste, 1), leastRuns)
-	b.events /= uint64(max(sh.Haste, 1))
+	b.work /= uint64(max(sh.Haste, 1))
 	return b
 }
 

@@ -31,3 +31,30 @@ func TestServiceIsShrunkUntilItIsTiny(t *testing.T) {
 		}
 	}
 }
+
+func TestShrinkOfCostlyRunsEndsByTheirWork(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		work            uint64 // of each run
+		lastGain, wants int
+	}{
+		{"cheap and in vain", 1000, 0, 500},
+		{"costly and in vain", 50_000, 0, runsInVain},
+		{"costly, with a gain", 50_000, 20, 20 + runsInVain},
+		{"costly, and always gaining", 50_000, 1000, leastRuns},
+		{"very costly", 1_000_000, 1000, fewestRuns},
+	} {
+		sh := &shrinker{programs: true}
+		sh.budget = sh.newBudget()
+		for !sh.spent() {
+			sh.shrunk.Runs++
+			sh.work += c.work
+			if sh.shrunk.Runs <= c.lastGain {
+				sh.gained.runs, sh.gained.work = sh.shrunk.Runs, sh.work
+			}
+		}
+		if sh.shrunk.Runs != c.wants {
+			t.Errorf("%s: the budget ends after %d runs, want %d", c.name, sh.shrunk.Runs, c.wants)
+		}
+	}
+}

@@ -130,10 +130,10 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 		return false
 	}
 	sh.shrunk.Runs++
-	sh.events += o.Counts.Events
+	sh.work += o.Work
 	sh.Display.Update(sh.status)
 	if o.Verdict == checkers.Holds {
-		sh.passingEvents = cmp.Or(sh.passingEvents, o.Counts.Events)
+		sh.passingWork = cmp.Or(sh.passingWork, o.Work)
 	}
 	if !sh.succeeded(o) {
 		sh.failed[a.fingerprint] = true
@@ -141,6 +141,7 @@ func (sh *shrinker) count(a attempt, o *executor.Outcome) bool {
 	}
 	sh.best, sh.shrunk.Result, sh.measured = o.Config, o.Result(), nil
 	sh.best.EventLimit, sh.shrunk.Result.Config.EventLimit = sh.start.EventLimit, sh.start.EventLimit // see tryRandom
+	sh.gained.runs, sh.gained.work = sh.shrunk.Runs, sh.work
 	sh.keep()
 	if len(sh.bounds) > 0 {
 		sh.trail = append(sh.trail, sh.best)

@@ -20,7 +20,7 @@ func reacts(plan faults.Plan) bool { return slices.ContainsFunc(plan, runspec.Is
 func (sh *shrinker) replaceReactions() {
 	// Half of the budget is kept for the rest.
 	whole := sh.budget
-	sh.budget.runs, sh.budget.events = whole.runs/2, whole.events/2
+	sh.budget.runs, sh.budget.work = whole.runs/2, whole.work/2
 	sh.removeFaults(nil)
 	mayChangeClients := !sh.costly() && !sh.keepsLoad()
 	if mayChangeClients && reacts(sh.best.Plan) {

@@ -99,8 +99,8 @@ func (sh *shrinker) shorterThan(other state) bool {
 func (sh *shrinker) trySamples(s sampler, from uint64) (next uint64) {
 	n := int(min(s.samples, sh.maxSamples())) - int(from)
 	sample := func(i int) runner.Config { return sh.sample(s, from+uint64(i)) }
-	runs, events, tiny := sh.shrunk.Runs+patienceInSamples, sh.events+patienceInEvents, sh.shrunk.After.tiny()
-	more := func() bool { return sh.running() && (!tiny || sh.shrunk.Runs < runs || sh.events < events) }
+	runs, events, tiny := sh.shrunk.Runs+patienceInSamples, sh.work+patienceInEvents, sh.shrunk.After.tiny()
+	more := func() bool { return sh.running() && (!tiny || sh.shrunk.Runs < runs || sh.work < events) }
 	if i, ok := sh.tryRandom(max(n, 0), sample, more); ok {
 		next = from + uint64(i) + 1
 	}

@@ -33,6 +33,10 @@ type Shrink struct {
 	// keeps in proportion to it.
 	Search uint64
 
+	// Patient is for a shrink that somebody has asked for, of a run that a search has shrunk already. It gets several
+	// times the default budget, and does not give up early.
+	Patient bool
+
 	// Searched is how many of those runs it had made by then.
 	Searched uint64
 
@@ -71,7 +75,7 @@ type Shrunk struct {
 	Result  *runner.Result // smallest run found that violates the property
 	Minimal bool           // no single fault, operation or choice can be removed; those that a client makes in a loop of its own never can
 	Runs    int            // number of runs made
-	Late    bool           // the deadline of its context came before it was done
+	Late    bool           // its context ended before it was done
 	Spent   bool           // its budget was used up before that
 	Before  Size
 	After   Size
@@ -101,6 +105,7 @@ func (s Shrink) From(ctx context.Context, given *runner.Result) (*Shrunk, error)
 	if given.Verdict != checkers.Violated {
 		return nil, fmt.Errorf("%w: the run %s", ErrNothing, given.Verdict)
 	}
+	given.Config.LookFor(&given.Violations[0])
 	if s.Announce != nil {
 		s.Announce(given)
 	}
@@ -148,7 +153,7 @@ func (sh *shrinker) shrinkPlan(from *runner.Result, reduce func()) {
 	}
 	reduce()
 	sh.pool.Close()
-	sh.late = errors.Is(sh.ctx.Err(), context.DeadlineExceeded)
+	sh.late = sh.ctx.Err() != nil
 
 	steppedBack := !sh.running() && sizeOf(sh.smallest.shrunk.Result).less(sizeOf(sh.shrunk.Result))
 	if steppedBack || !sh.isFitToSave(&sh.best) {
@@ -223,11 +228,16 @@ type shrinker struct {
 	clients []string           // the names of its clients
 	failed  map[fingerprint]bool
 	pool    *executor.Pool
-	events  uint64          // of all candidates so far
+	work    uint64          // of all candidates so far
 	bounds  []time.Duration // see withShorterBound; the shortest is the last
 	trail   []runner.Config // the best runs since the bound was shortened
 
-	passingEvents uint64 // of the first candidate that has held, or 0
+	passingWork uint64 // of the first candidate that has held, or 0
+
+	gained struct { // the runs and the work so far, when a candidate has last become the best run
+		runs int
+		work uint64
+	}
 
 	lastPlan struct { // of the last candidate
 		faults.Plan

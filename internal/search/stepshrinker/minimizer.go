@@ -194,7 +194,7 @@ func (m *minimizer) run(config runner.Config) *runner.Result {
 	if err != nil {
 		return nil
 	}
-	m.left -= int(result.Counts.Events)
+	m.left -= int(result.World.Work())
 	m.Display.Update(m.status)
 	return result
 }

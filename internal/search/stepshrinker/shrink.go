@@ -25,7 +25,7 @@ type Shrink struct {
 	Display  *progress.Display         // shows how many steps are left; it may be nil
 }
 
-// The budget counts events, so that a busy computer gives the same list. It is a few seconds, and most failures need a tenth of it.
+// The budget counts events and second nodes, so that a busy computer gives the same list. It is a few seconds, and most failures need a tenth of it.
 const (
 	budget     = 1_500_000
 	costOfRun  = 20     // in events: building its world

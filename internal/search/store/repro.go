@@ -148,6 +148,9 @@ func (r *Repro) Config() runner.Config {
 		config.Plan = faults.Plan{} // no faults; nil would draw a plan
 	}
 	config.Guard = config.Guard || r.Violation != nil && r.Violation.Guarded()
+	if r.Violation != nil {
+		config.LookFor(r.Violation)
+	}
 	for _, b := range r.Versions.Programs {
 		if b.Go != "" && !b.Cgo {
 			config.WithoutC = append(slices.Clip(config.WithoutC), b.Package)

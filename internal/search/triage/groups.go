@@ -47,6 +47,11 @@ func (t Triage) Group(ctx context.Context, failures []store.Failure, progress fu
 		defer stop()
 		ctx = limited
 	}
+	if t.For > 0 {
+		limited, stop := context.WithTimeout(ctx, t.For)
+		defer stop()
+		ctx = limited
+	}
 	groups, others, err := grouping.Groups(ctx, failures)
 	if err != nil {
 		return matchSymptoms(nil, shrinker.BySymptom(failures)), err

@@ -23,6 +23,9 @@ type Triage struct {
 	// Deadline, unless it is zero, is when this process will be killed. The shrink ends early enough for a report.
 	Deadline time.Time
 
+	// For, unless it is 0, is the real time that a shrink may take.
+	For time.Duration
+
 	// Path returns the file for the repro of a run. If it is nil, none is written. While the run is shrunk, the smallest
 	// one so far has a file.
 	Path func(*store.Repro) string
@@ -68,7 +71,7 @@ func (t Triage) Run(ctx context.Context, f Failure) (*Case, error) {
 			interim.replace(result)
 			t.Shrink.Smaller = interim.replace
 		}
-		ctx, stop := t.beforeDeadline(ctx, took)
+		ctx, stop := t.forShrink(ctx, took)
 		defer stop()
 		t.Shrink.Searched = f.AfterRuns
 		c.Shrunk, err = t.Shrink.From(ctx, result)
@@ -106,15 +109,19 @@ func (t Triage) reproduce(ctx context.Context, f Failure) (*runner.Result, time.
 	return &result, f.Repeated.Took, nil
 }
 
-// beforeDeadline returns a context that ends early enough for the report of a failure whose run took so long.
-func (t Triage) beforeDeadline(ctx context.Context, took time.Duration) (context.Context, context.CancelFunc) {
-	if t.Deadline.IsZero() {
-		return ctx, func() {}
-	}
+// forShrink returns a context that ends when the time of a shrink is up, and early enough for the report of a failure whose
+// run took so long.
+func (t Triage) forShrink(ctx context.Context, took time.Duration) (context.Context, context.CancelFunc) {
 	// The runs that confirm and record the result are no longer than the failing one. Its neighbors may be, and are
 	// left out when the deadline is near.
 	reserve := time.Second + 4*took
-	return context.WithDeadline(ctx, t.Deadline.Add(-reserve))
+	switch end := t.Deadline.Add(-reserve); {
+	case !t.Deadline.IsZero() && (t.For == 0 || time.Until(end) < t.For):
+		return context.WithDeadline(ctx, end)
+	case t.For > 0:
+		return context.WithTimeout(ctx, t.For)
+	}
+	return ctx, func() {}
 }
 
 // Record returns the run that the report of a failure tells, with its trace: that of its list of steps, if it has one.

@@ -7,6 +7,14 @@ static void empty_table(Oid oid) {
 	relation_close(table, AccessExclusiveLock);
 }
 
+// Makes the server forget the pages of a table or an index, and empties its files. The test then puts other ones in their place.
+static void forget_relation(Oid oid) {
+	void *relation = relation_open(oid, AccessExclusiveLock);
+	RelationTruncate(relation, 0);
+	CacheInvalidateRelcache(relation); // which has the root of an index
+	relation_close(relation, AccessExclusiveLock);
+}
+
 // Returns where the write-ahead log has the last record about a sequence.
 static uint64_t position_in_log(Oid oid) {
 	void *sequence = relation_open(oid, AccessShareLock);
@@ -22,6 +30,7 @@ static bool run_command(const char *sql) {
 	Oid oid;
 	if (me->watched || !begins(sql, "load 'seedbed ")) return false;
 	if (sscanf(sql, "load 'seedbed empty %u'", &oid) == 1) empty_table(oid);
+	if (sscanf(sql, "load 'seedbed forget %u'", &oid) == 1) forget_relation(oid);
 	if (sscanf(sql, "load 'seedbed position %u'", &oid) == 1) me->answer = position_in_log(oid);
 	return true;
 }

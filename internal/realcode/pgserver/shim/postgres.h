@@ -107,6 +107,8 @@ OF_POSTGRES char get_rel_persistence(Oid);
 typedef void relation_info(void *planner, Oid table, bool inherited, void *relation);
 OF_POSTGRES relation_info *get_relation_info_hook;
 OF_POSTGRES void heap_truncate_one_rel(void *relation);
+OF_POSTGRES void RelationTruncate(void *relation, uint32_t blocks);
+OF_POSTGRES void CacheInvalidateRelcache(void *relation);
 OF_POSTGRES int ReadBuffer(void *relation, uint32_t block);
 OF_POSTGRES uint64_t BufferGetLSNAtomic(int buffer);
 OF_POSTGRES void ReleaseBuffer(int buffer);

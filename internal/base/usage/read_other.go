@@ -1,0 +1,5 @@
+//go:build !linux
+
+package usage
+
+func read(string) []byte { return nil }

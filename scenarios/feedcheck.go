@@ -1,0 +1,123 @@
+package scenarios
+
+import (
+	"slices"
+
+	"seedbed.example/checkers"
+	"seedbed.example/checkers/workload"
+	"seedbed.example/sim/history"
+)
+
+// This file checks a [Feed]. To each subscriber it is a queue, and if it keeps an order, it is one log to all of them.
+
+const examinedValues = "published values were checked at a subscriber"
+
+func (r *feedRun) check() (checkers.Verdict, []checkers.Violation) {
+	var found []checkers.Violation
+	add := func(operations []history.Operation, p workload.Property) {
+		result, err := workload.Check(r.world.Context(), history.Of(operations), p)
+		if err != nil {
+			panic(err.Error())
+		}
+		found = append(found, result.Violations...)
+	}
+	for i, s := range r.subscribers {
+		if s == nil || len(found) > 0 {
+			continue
+		}
+		queue := r.asQueue(i+1, s)
+		add(queue, workload.TotalQueue{})
+		if r.ExactlyOnce && len(found) == 0 {
+			add(queue, workload.Queue{})
+		}
+		r.world.Examined(examinedValues, s.due)
+	}
+	if r.InOrder && len(found) == 0 {
+		add(r.asLog(), workload.Kafka{})
+	}
+	if len(found) > 0 {
+		return checkers.Violated, found
+	}
+	return checkers.Holds, nil
+}
+
+// asQueue returns all publications, and the subscriptions of one client that have brought something.
+func (r *feedRun) asQueue(client int, s *subscriber) (operations []history.Operation) {
+	due := make(map[string]bool, s.due)
+	for _, value := range r.acknowledged[:s.due] {
+		due[value] = true
+	}
+	for _, op := range r.world.History().Operations() {
+		in, ok := op.Input.(history.Input)
+		switch {
+		case !ok:
+		case in.F == history.Enqueue:
+			if op.Outcome == history.OK && !due[in.Value] { // the subscriber may have finished before it arrived
+				op.Outcome, op.Output = history.Unknown, nil
+			}
+			operations = append(operations, op)
+		case in.F == history.Drain && op.Client == client && op.Outcome == history.OK:
+			operations = append(operations, op)
+		}
+	}
+	return operations
+}
+
+// asLog returns the publications as sends, and the subscriptions as polls of the values that were new to their clients.
+func (r *feedRun) asLog() (operations []history.Operation) {
+	polls := make([][][]history.Record, len(r.subscribers))
+	positions := make(map[string]int64)
+	for i, s := range r.subscribers {
+		if s != nil {
+			polls[i] = s.firstDeliveries()
+		}
+		for _, record := range slices.Concat(polls[i]...) {
+			positions[record.Value] = record.Offset
+		}
+	}
+	for _, op := range r.world.History().Operations() {
+		in, ok := op.Input.(history.Input)
+		switch {
+		case !ok:
+		case in.F == history.Enqueue:
+			sent := history.Record{Key: logName, Value: in.Value, Offset: -1}
+			op.Input, op.Output = history.SendRecords(sent), nil
+			if position, delivered := positions[in.Value]; delivered {
+				sent.Offset = position
+			}
+			if op.Outcome == history.OK {
+				op.Output = history.Records(sent)
+			}
+			operations = append(operations, op)
+		case in.F == history.Drain && op.Outcome == history.OK && op.Client <= len(polls) && len(polls[op.Client-1]) > 0:
+			own := &polls[op.Client-1]
+			op.Input, op.Output = history.Input{F: history.Poll}, history.Records((*own)[0]...)
+			*own = (*own)[1:]
+			operations = append(operations, op)
+		}
+	}
+	return operations
+}
+
+const logName = "feed"
+
+// firstDeliveries returns the batches without the values that came again. One without a position gets its rank.
+func (s *subscriber) firstDeliveries() (batches [][]history.Record) {
+	seen := make(map[string]bool)
+	for _, batch := range s.batches {
+		var first []history.Record
+		for _, record := range batch {
+			if seen[record.Value] {
+				continue
+			}
+			seen[record.Value] = true
+			if record.Offset <= 0 {
+				record.Offset = int64(len(seen))
+			}
+			record.Key = logName
+			first = append(first, record)
+		}
+		batches = append(batches, first)
+	}
+	return batches
+}
