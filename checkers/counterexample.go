@@ -91,7 +91,7 @@ func (c *Counterexample) Describe(op *history.Operation) string {
 		if _, reported := output.(history.Output); reported {
 			return fmt.Sprintf("%s (outcome: %v)", models.Describe(op.Input, output), op.Outcome)
 		}
-		if c.citesFailure(op) {
+		if op.Outcome == history.Failed {
 			return fmt.Sprint(op.Input, " -> failed")
 		}
 		output = history.Unknown

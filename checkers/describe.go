@@ -19,7 +19,7 @@ func (c *Counterexample) line(op *history.Operation, unit time.Duration) string 
 	if op.Call == 0 && op.Return == 0 {
 		call, end = fmt.Sprint("event ", op.Invoked), fmt.Sprint("event ", op.Returned)
 	}
-	if op.Outcome != history.OK && !c.citesFailure(op) {
+	if op.Outcome != history.OK && op.Outcome != history.Failed {
 		end = "?"
 	}
 	return fmt.Sprintf("client %d: %s  [%s, %s]", op.Client, c.Describe(op), call, end)

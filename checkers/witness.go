@@ -77,11 +77,6 @@ func (c *Counterexample) cite(op *history.Operation) string {
 	return mention(op)
 }
 
-// citesFailure reports whether the reason says of an operation that it had failed.
-func (c *Counterexample) citesFailure(op *history.Operation) bool {
-	return op.Outcome == history.Failed && op.Invoked == c.cited
-}
-
 // impossibleSource explains that each operation with the value of an answer has failed, was refused or came too late.
 // It returns "" if there is none, or if one of them can have stored the value.
 func impossibleSource(c *Counterexample, operations []history.Operation) string {

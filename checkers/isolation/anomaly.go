@@ -87,11 +87,22 @@ func (d *database) report(kind string, f *finding) {
 		other := d.longestFinding(f.object)
 		say("%s, but %s "+strings.ReplaceAll(d.answer(other), "%", "%%"), other.by)
 	case abortedRead:
-		say("%[1]s, which %[2]s had written, although %[2]s failed", d.latestWrite(f).by)
+		writer := d.latestWrite(f).by
+		if d.beganAfter(writer, reader) {
+			say("%s before %s began, which alone wrote that, and failed", writer)
+		} else {
+			say("%[1]s, which %[2]s had written, although %[2]s failed", writer)
+		}
 	case intermediateRead:
 		say("%s, but %s changed that before it ended", d.latestWrite(f).by)
 	}
 	d.add(a)
+}
+
+// beganAfter reports whether a transaction was called when another one had returned.
+func (d *database) beganAfter(later, earlier int32) bool {
+	first := d.transactions[earlier]
+	return first.Outcome == history.OK && d.transactions[later].Invoked > first.Returned
 }
 
 // longestFinding returns the first read of the longest list.
@@ -128,6 +139,9 @@ func (d *database) reportElementOf(kind string, f *finding, element string) {
 		a.level, text = ReadUncommitted, element+" was appended only once"
 	case abortedRead:
 		writer, text = d.failedAppender(f.object, element), "had appended "+element+", although it failed"
+		if d.beganAfter(writer, f.by) {
+			text = "alone appended " + element + ", but began later, and failed"
+		}
 	case incompatibleOrders:
 		writer, text = d.writeOf(o, element).by, "had appended something else before "+element
 	}
