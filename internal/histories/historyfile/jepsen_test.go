@@ -332,3 +332,16 @@ func TestLongHistoriesKeepEachValue(t *testing.T) {
 		}
 	}
 }
+
+func TestKeywordsInJSONMayKeepTheirColons(t *testing.T) {
+	const withColons = `[
+		{":type": ":invoke", ":f": ":txn", ":value": [[":w", 5, 9], [":r", 6, null]], ":process": 0},
+		{":type": ":ok", ":f": ":txn", ":value": [[":w", 5, 9], [":r", 6, 3]], ":process": 0},
+		{":type": ":info", ":f": ":kill", ":process": ":nemesis"}]`
+	got := summary(detectAndDecode(t, withColons, "").History)
+	want := summary(detectAndDecode(t, strings.NewReplacer(`":t`, `"t`, `":f`, `"f`, `":v`, `"v`, `":p`, `"p`, `":i`, `"i`, `":o`, `"o`,
+		`":w`, `"w`, `":r`, `"r`, `":k`, `"k`, `":n`, `"n`).Replace(withColons), "").History)
+	if len(got) != 1 || !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -56,13 +56,13 @@ func (v *value) item(i int) *value {
 	return absent
 }
 
-// name returns a keyword without its colon, or the string that JSON has for one.
+// name returns a keyword without its colon, or the string that JSON has for one. Some converters keep the colon in that string.
 func (v *value) name() []byte {
 	switch v.kind {
 	case keywordValue:
 		return v.text[1:]
 	case jsonString:
-		return v.text
+		return bytes.TrimPrefix(v.text, []byte(":"))
 	default:
 		return nil
 	}
