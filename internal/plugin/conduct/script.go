@@ -1,12 +1,15 @@
 package conduct
 
 import (
+	"cmp"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"seedbed.example/internal/base/checkname"
+	"seedbed.example/internal/base/module"
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
@@ -181,15 +184,32 @@ func (s *Script) cannot(format string, args ...any) {
 	if !s.c.log.outline.MayRefuse {
 		s.fail(what, s.describeWaiting())
 	}
-	s.refusal = callstack.OwnLine(callstack.Callers(0)) + ": " + what
+	s.refusal = placeInScript() + ": " + what
 	panic(endOfScript{})
 }
 
 // fail ends the script with a violation, which names its line.
 func (s *Script) fail(what, details string) {
 	s.skipIfGuessing()
-	s.c.world.Violate(checkname.Script, what, "%s: %s%s", callstack.OwnLine(callstack.Callers(0)), what, details)
+	s.c.world.Violate(checkname.Script, what, "%s: %s%s", placeInScript(), what, details)
 	panic(endOfScript{})
+}
+
+// placeInScript returns the line that the script has reached. Many steps may share the line of a helper, so its callers follow, as in
+// "helper_test.go:11 < raft_test.go:29".
+func placeInScript() string {
+	frames := callstack.Frames(callstack.Callers(0))
+	library := callstack.Library(frames)
+	var lines []string
+	for _, f := range frames {
+		if strings.HasSuffix(f.Function, ".(*Script).run") || strings.HasPrefix(f.Function, module.Path+"/simtest.") { // its callers
+			break
+		}
+		if callstack.IsOwn(f, library) {
+			lines = append(lines, fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line))
+		}
+	}
+	return cmp.Or(strings.Join(lines, " < "), callstack.OwnLineOf(frames))
 }
 
 // MayRefuse is sim.Script.MayRefuse.

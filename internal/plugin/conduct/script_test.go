@@ -1,7 +1,9 @@
 package conduct_test
 
 import (
+	"fmt"
 	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -207,5 +209,22 @@ func TestPreludeIsTheSameWithEachSeed(t *testing.T) {
 	a, b := numbers(1), numbers(2)
 	if len(a) != 2 || len(b) != 2 || a[0] != b[0] || a[1] == b[1] {
 		t.Errorf("two seeds have drawn %v and %v, want the same first number and different second ones", a, b)
+	}
+}
+
+func TestRefusalInAHelperNamesTheLineOfTheScriptToo(t *testing.T) {
+	var want string
+	deliver := func(s *conduct.Script) {
+		_, _, caller, _ := runtime.Caller(1)
+		_, _, own, _ := runtime.Caller(0)
+		want = fmt.Sprintf("script_test.go:%d < script_test.go:%d: ", own+2, caller)
+		s.Deliver(aPong)
+	}
+	_, refusal := scripted(t, nil, func(s *conduct.Script) {
+		s.MayRefuse()
+		deliver(s)
+	})
+	if !strings.HasPrefix(refusal, want) {
+		t.Errorf("got the refusal %q, want one that begins with %q", refusal, want)
 	}
 }
