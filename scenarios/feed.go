@@ -98,7 +98,7 @@ func (r *feedRun) client(c *Client) {
 		if c.Rand("feed").N(4) == 1 {
 			r.subscribe(c, s, 100*time.Millisecond<<c.Rand("feed").N(5))
 		} else {
-			r.publish(c, s, fmt.Sprintf("c%d-%d", c.Number, i+1))
+			r.publish(c, s, fmt.Sprintf("c%d-%d", r.world.Client(c.ID()), i+1))
 		}
 	})
 	c.AwaitHeal()
@@ -120,7 +120,7 @@ func (r *feedRun) readToEnd(c *Client, s *subscriber) {
 	var overtaken time.Duration // when the last news has come, once one of those has
 	for {
 		if len(later) < mostLater && !slices.ContainsFunc(later, s.has) {
-			value := fmt.Sprintf("c%d-last%d", c.Number, s.published)
+			value := fmt.Sprintf("c%d-last%d", r.world.Client(c.ID()), s.published)
 			before := len(r.acknowledged)
 			if !r.publish(c, s, value) {
 				c.Sleep(round / 4)

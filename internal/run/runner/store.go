@@ -89,7 +89,7 @@ func (c *storeClient) draw(at *position, stream *choice.Stream, i int) (in histo
 		key = 0
 	}
 	in = history.Input{F: l.Functions[(drawn-1)/keys], Key: l.key(c.key(i, key))}
-	value := func() string { return c.padded(strconv.Itoa(c.Number) + "." + strconv.Itoa(i+1)) }
+	value := func() string { return c.padded(strconv.Itoa(c.numberInReports()) + "." + strconv.Itoa(i+1)) }
 	switch in.F {
 	case history.Write, history.Propose:
 		in.Value = value()
@@ -117,7 +117,7 @@ func (c *storeClient) transaction(i int) history.Input {
 		}
 		s.Key = listName(key, l.replaced(key))
 		if draw.N(2) == 1 || c.prefersAppend(i+j) {
-			s.F, s.Value = history.Append, strconv.Itoa(c.Number)+"."+strconv.Itoa(i+1)+"."+strconv.Itoa(j+1)
+			s.F, s.Value = history.Append, strconv.Itoa(c.numberInReports())+"."+strconv.Itoa(i+1)+"."+strconv.Itoa(j+1)
 			if l.ListLength > 0 {
 				l.appends[key]++
 			}

@@ -144,6 +144,10 @@ func (l *clients) share(number int) int {
 
 func (c *Client) process() *engine.Process { return (*engine.Process)(c.Process) }
 
+// numberInReports is the number in the client's name and in the history, which also counts the clients that the test has added itself.
+// A value has it, so that a reader can tell who has written that.
+func (c *Client) numberInReports() int { return c.workload.world.Client(c.ID()) }
+
 // Each is scenarios.Client.Each, which has its documentation.
 func (c *Client) Each(send func(i int)) {
 	const seeds = 1 << 62 // one seed in this many leaves the operation out

@@ -323,3 +323,30 @@ func TestTransactionsAppendDistinctElements(t *testing.T) {
 		t.Errorf("the transactions have %v steps", steps)
 	}
 }
+
+func TestValuesHaveTheNumberInTheNameOfTheirClient(t *testing.T) {
+	result, err := runner.New("watched", func(w *sim.World) runner.Setup {
+		setup := memoryWorld(w)
+		w.Go("watcher", func(*sim.Process) {})
+		return setup
+	}).Run(t.Context(), runner.Config{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	writes := 0
+	for _, op := range result.World.History().Operations() {
+		in := op.Input.(history.Input)
+		if in.F != history.Write {
+			continue
+		}
+		writes++
+		number, _, _ := strings.Cut(in.Value, ".")
+		name := result.World.Name(result.World.Clients()[op.Client-1])
+		if name != "client "+number {
+			t.Fatalf("%s writes %q", name, in.Value)
+		}
+	}
+	if writes == 0 {
+		t.Error("no client has written anything")
+	}
+}
