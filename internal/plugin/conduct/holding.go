@@ -18,7 +18,7 @@ func (c *conductor) backlog(id engine.NodeID) *backlog {
 		if a.Client != 0 {
 			mayPause = c.free.ClientPause
 		}
-		mayPause = mayPause && int(a.ID()) != c.log.list.Punctual
+		mayPause = mayPause && !slices.Contains(c.log.list.Punctual, int(a.ID()))
 		c.backlogs = append(c.backlogs, &backlog{actor: a, mayPause: mayPause, timers: make(map[*engine.Timer]*input)})
 	}
 	return c.backlogs[id.Node()-1]

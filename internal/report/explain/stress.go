@@ -6,16 +6,31 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/audience"
+	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
 )
 
+// cures has the usual fix for a stall after each fault whose effect outlasts it. Waiting longer is none.
+var cures = map[faultkind.ID]string{
+	faultkind.Blackhole: "A dead connection stays in use until its owner closes it. Close it after a timeout. Go's HTTP/2 client keeps it " +
+		"unless it sends pings: set SendPingTimeout in Transport.HTTP2, or grpc.WithKeepaliveParams for gRPC.",
+	faultkind.NewAddress: "A server that is replaced has a new address. Its clients must resolve its name again for each connection.",
+	faultkind.NXDomain:   `A name may not exist while its server is down. A client must retry after "no such host", or exit.`,
+	faultkind.Failover: "After a failover, a pool can stay on the old primary. Set target_session_attrs=read-write, and give " +
+		"each statement a deadline.",
+}
+
 // stress returns a sentence for each kind of stress that the failure has, and that a correct system may not be made for. It
-// names the line of the Setup that would allow the failure.
+// names the line of the Setup that would allow the failure, or the cure.
 func (r *run) stress() (sentences []string) {
 	result := r.result
 	for _, e := range r.result.Plan {
 		if faults.Waits(e) > 0 {
 			sentences = append(sentences, "A fault waits for work in the background, if need be beyond the span.")
+		}
+		cure := cures[faults.KindOf(e.Fault)]
+		if cure != "" && r.stalled() {
+			sentences = append(sentences, cure)
 		}
 		switch f := e.Fault.(type) {
 		case faults.LongValues:

@@ -278,7 +278,7 @@ func TestEnvelopeIsNamedByItsKindAndLacksUnusedFields(t *testing.T) {
 	))
 	// A refusal is news, since another vote is granted.
 	expectParts(t, got, "sends Propose{Term:1 Block:0x4bf5122f…} to b", "a receives Vote{Term:0 Granted:false} from b", "zero or empty")
-	expectNoParts(t, got, "Wire", "Context")
+	expectNoParts(t, got, "Wire", "Context", "MessageKind")
 }
 
 func TestOneofAndJSONAreNamedByTheirKinds(t *testing.T) {
@@ -313,6 +313,14 @@ func TestFieldNamedKindDoesNotRenameOneTypeAmongOthers(t *testing.T) {
 	type List struct{ Kind string }
 	got := report(t, nil, exchanging(List{"Pod"}, Next{}, Elect{}))
 	expectParts(t, got, `b receives List{Kind:"Pod"} from a`)
+}
+
+func TestReportSaysHowToDecodeBytes(t *testing.T) {
+	type Frame struct{ A, B int }
+	got := report(t, nil, exchanging([]byte{8, 1}, []byte{8, 2}))
+	expectParts(t, got, "The messages are bytes.", "MessageKind", "DescribeWith")
+	got = report(t, nil, exchanging(Frame{1, 0}, Frame{2, 0}))
+	expectNoParts(t, got, "The messages are bytes.")
 }
 
 func TestMiddleOfABusyStepIsCounted(t *testing.T) {
@@ -457,4 +465,30 @@ func TestPartsOfTheSimulationAreNoState(t *testing.T) {
 		return failAt(w, time.Second)
 	})
 	expectParts(t, got, "a: Library [_ _ _ _ _]")
+}
+
+// A ticket has a method String that leaves out a field.
+type ticket struct{ Issuer, Number int }
+
+func (t ticket) String() string { return fmt.Sprint("ticket#", t.Number) }
+
+func TestStateSpellsAnIDAsMessagesDo(t *testing.T) {
+	type desk struct {
+		Last ticket
+		Seen map[ticket]int
+	}
+	create := func() *desk { return &desk{Seen: make(map[ticket]int)} }
+	got := changing(t, create, 1, func(d *desk, _, _ int) {
+		d.Last = ticket{1, 7}
+		d.Seen[ticket{1, 8}] = 3
+	})
+	expectParts(t, got, "{Last:ticket#7 Seen:{ticket#8:3}}")
+	expectNoParts(t, got, "Issuer")
+
+	// What the method leaves out is shown where nothing else differs.
+	got = changing(t, create, 2, func(d *desk, _, step int) {
+		d.Last = ticket{step, 7}
+		d.Seen[ticket{step, 8}] = step
+	})
+	expectParts(t, got, "Last:ticket#7{Issuer:1 Number:7}", "Last:ticket#7{Issuer:2 Number:7}", "ticket#8{Issuer:2 Number:8}")
 }

@@ -1,15 +1,26 @@
 package selection
 
 import (
+	"fmt"
+	"regexp"
 	"strings"
+
+	"seedbed.example/internal/base/prose"
 )
 
 // A span is a range of bytes of a text.
 type span struct{ from, to int }
 
+// filler matches what only makes a value long: the consonants or digits of a workload, or the letter x that tests repeat.
+var filler = regexp.MustCompile(`[b-df-hj-np-tv-xz]{48,}|[0-9]{80,}`)
+
 // Cut returns about width bytes of a text, with "…" for each part that it leaves out. It keeps both ends, and what the
-// violation is about.
+// violation is about. Of padding it gives only the length.
 func (f *Focus) Cut(text string, width int) string {
+	text = filler.ReplaceAllStringFunc(text, func(all string) string {
+		const kept = 4 // which may end a name
+		return fmt.Sprintf("%s…(%s more)", all[:kept], prose.Large(len(all)-kept))
+	})
 	if len(text) <= width {
 		return text
 	}

@@ -18,3 +18,10 @@ func TestCutKeepsWhatMatters(t *testing.T) {
 		}
 	}
 }
+
+func TestCutOnlyCountsPadding(t *testing.T) {
+	got := new(Focus).Cut("note="+strings.Repeat("x", 6000)+"&order=c1n9item", 200)
+	if got != "note=xxxx…(5,996 more)&order=c1n9item" {
+		t.Errorf("got %s", got)
+	}
+}

@@ -20,10 +20,11 @@ const (
 
 // Nodes describes a run of nodes whose steps are to be chosen.
 type Nodes struct {
-	Steps   []*steps.Step     // up to the violation
-	ListEnd uint64            // the last event of the part that follows a minimized list, 0 if there is none
-	Free    steplist.Freedoms // of that list
-	Cited   []*steps.Step     // by the violation
+	Steps    []*steps.Step     // up to the violation
+	ListEnd  uint64            // the last event of the part that follows a minimized list, 0 if there is none
+	Free     steplist.Freedoms // of that list
+	Punctual []int             // the nodes that it must not pause
+	Cited    []*steps.Step     // by the violation
 	// Stall is set if the violation is that the run made no progress between these times.
 	Stall *Stall
 	// Landmark reports whether a step is worth keeping in a story that is cut.

@@ -3,6 +3,7 @@ package selection
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -128,7 +129,7 @@ func (n Nodes) isForced(s *steps.Step) bool {
 	case s.Client: // it keeps retrying while the servers recover
 		return isOpaque(s) && !isEventful(s) && !n.Free.ClientPause && n.Free.Forces(steplist.Deliver)
 	case s.Trigger == steps.OnTimer:
-		return n.Free.Forces(steplist.Timer)
+		return n.Free.Forces(steplist.Timer) || slices.Contains(n.Punctual, int(s.Node))
 	default:
 		return s.Trigger == steps.OnDelivery && n.Free.Forces(steplist.Deliver)
 	}

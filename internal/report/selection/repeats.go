@@ -73,7 +73,7 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus, beats map[*steps
 	}
 	for i, t := range tasks {
 		if futile[t] && total[identities[i]] < longSeries { // otherwise it folds as it is
-			identities[i] = shapeOf(t.Head)
+			identities[i] = outcomeOfAttempt(t, focus)
 			total[identities[i]]++
 		}
 	}
@@ -99,7 +99,7 @@ func (s *Shown) foldTasks(service *steps.Service, focus *Focus, beats map[*steps
 			clear(sinceCrash)
 		}
 		// A write that happens twice is a common bug, and its reader wants to see both.
-		distinct := focus.Proves(t) || raced[t] || changes && total[identities[i]] <= 3
+		distinct := focus.Proves(t) || raced[t] && !(futile[t] && focus.Stalled) || changes && total[identities[i]] <= 3
 		same := earlier[identities[i]]
 		if same != nil && !distinct {
 			s.Tasks[same] = Repeat{max(s.Tasks[same].Times, 1) + 1, first.At}
@@ -138,8 +138,9 @@ func seriesOfHeartbeats(tasks []*steps.Task, focus *Focus, beats map[*steps.Acti
 }
 
 // futileAttempts returns the middle of each long series of attempts that a node makes in vain, also of several servers in
-// turn. Similar ones are repetitions even if each has another ID in it.
+// turn. Similar ones are repetitions even if each has another ID in it. In a stall, all clients together make one series.
 func futileAttempts(tasks []*steps.Task, focus *Focus) map[*steps.Task]bool {
+	const allClients = sim.NodeID(0)
 	futile, series := make(map[*steps.Task]bool), make(map[sim.NodeID][]*steps.Task)
 	end := func(node sim.NodeID) {
 		attempts := series[node]
@@ -148,25 +149,41 @@ func futileAttempts(tasks []*steps.Task, focus *Focus) map[*steps.Task]bool {
 			return
 		}
 		// An attempt that the violation names may have had an effect, unless all have that name.
-		isOther := func(t *steps.Task) bool { return !focus.Mentions(t.Head.Content()) }
+		isOther := func(t *steps.Task) bool { return !focus.Mentions(t.Actions[0].Content()) }
 		allNamed := !slices.ContainsFunc(attempts, isOther)
 		for _, t := range attempts[2 : len(attempts)-1] {
 			futile[t] = allNamed || isOther(t)
 		}
 	}
 	for _, t := range tasks {
+		first := t.Actions[0]
+		node := first.Node
+		if focus.Stalled && t.OfClient {
+			node = allClients
+		}
 		switch {
-		case t.Head == nil || t.Head.Exchange == nil:
-		case t.Head.Troubled(), focus.Stalled && t.Head.At >= focus.Calm: // "not the leader" need not be an error
-			series[t.Head.Node] = append(series[t.Head.Node], t)
-		case t.Head.Changes(): // a read between two attempts may only ask who leads
-			end(t.Head.Node)
+		case first.Exchange == nil, t.Head == nil && !focus.Stalled:
+		case first.Troubled(), focus.Stalled && first.At >= focus.Calm: // "not the leader" need not be an error
+			series[node] = append(series[node], t)
+		case first.Changes(): // a read between two attempts may only ask who leads
+			end(node)
 		}
 	}
 	for node := range series {
 		end(node)
 	}
 	return futile
+}
+
+// outcomeOfAttempt returns a text that the futile attempts share which are told as one. In a stall it does not matter what each
+// has asked for, but only whom, and with which answer.
+func outcomeOfAttempt(t *steps.Task, focus *Focus) string {
+	a := t.Actions[0]
+	if !focus.Stalled {
+		return shapeOf(a)
+	}
+	method, _, _ := strings.Cut(a.Exchange.Asked.Title, " ")
+	return fmt.Sprintln(t.OfClient, a.Peer, method, a.Exchange.Received, a.Exchange.Arrived, gist(a.Exchange.Said.Title+" "+a.Exchange.Said.Body))
 }
 
 // racing returns the tasks in the middle of which a fault strikes, or the request of another client changes something.

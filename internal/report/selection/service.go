@@ -23,6 +23,7 @@ type Shown struct {
 	Tasks           map[*steps.Task]Repeat
 	Repeats         map[*steps.Action]Repeat
 	ToldBy          map[*steps.Task]*steps.Task // for a repetition, the task that counts it
+	Alarms          []*steps.Action             // of a stall: the lines of output with which its report begins
 }
 
 // Service chooses what to print of a failing run. Passing are similar runs without a violation.
@@ -43,7 +44,12 @@ func Service(failing *steps.Service, focus *Focus, passing []*steps.Service) *Sh
 	if focus.Load {
 		candidates = slices.DeleteFunc(candidates, func(a *steps.Action) bool { return a.Task.OfClient || !isLandmark(a) })
 	}
-	chosen := chooseActions(candidates, weigh(candidates, focus, passing, beats))
+	weights := weigh(candidates, focus, passing, beats)
+	if focus.Stalled {
+		s.Alarms = alarmsOf(failing, passing)
+		weighAlarms(candidates, s.Alarms, focus, weights)
+	}
+	chosen := chooseActions(candidates, weights)
 	for _, a := range actions {
 		ends := a.Kind == steps.Answers || a.Kind == steps.Returns // the line of its head tells it too
 		switch {

@@ -163,3 +163,53 @@ func TestHeartbeatsFoldAlthoughTheirNumbersDiffer(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func (m *madeService) print(text string) *steps.Action {
+	return m.add(new(steps.Task), &steps.Action{Kind: steps.Prints, Text: text})
+}
+
+func TestStallBeginsWithTheFirstNewErrorAndARecoveredPanic(t *testing.T) {
+	var m madeService
+	m.print("error: peer 1 is unknown")
+	m.print("disk is slow").AfterFault = true
+	m.print("error: peer 2 is unknown")
+	firstError := m.print("error: cannot write the log")
+	m.print("error: cannot stop")
+	recovered := m.print(`CONSENSUS FAILURE stack="goroutine 2 [running]:"`)
+	for i := range 200 {
+		m.print(fmt.Sprintf("error: %s has failed", strings.Repeat("a", i+1)))
+	}
+	shown := Service(&m.Service, &Focus{Stalled: true, Calm: recovered.At}, nil)
+	if !slices.Equal(shown.Alarms, []*steps.Action{firstError, recovered}) {
+		t.Errorf("the alarms are %+v", shown.Alarms)
+	}
+	if !slices.Contains(shown.Actions, firstError) || !slices.Contains(shown.Actions, recovered) {
+		t.Error("the steps lack an alarm")
+	}
+}
+
+func TestFutileRequestsOfAStallAreToldOnce(t *testing.T) {
+	var m madeService
+	for i := range 40 {
+		m.request("GET /" + strings.Repeat("x", i)).Head.Exchange.Failed = true
+	}
+	shown := Service(&m.Service, &Focus{Stalled: true}, nil)
+	if len(shown.Actions) != 4 || shown.Tasks[m.Tasks[2]].Times != 37 {
+		t.Errorf("%d requests are shown, and the third stands for %d", len(shown.Actions), shown.Tasks[m.Tasks[2]].Times)
+	}
+}
+
+func TestGreetingIsShownOnlyIfItsAnswerIsLate(t *testing.T) {
+	for took, want := range map[time.Duration]bool{time.Millisecond: false, time.Second: true} {
+		var m madeService
+		task := m.request("GET x")
+		greeting := m.add(task, &steps.Action{Kind: steps.Asks, Exchange: &steps.Exchange{
+			Exchange: &traffic.Exchange{Safe: true, Greets: true, Request: &traffic.Message{}, Answer: &traffic.Message{Arrived: took}},
+			Asked:    traffic.Parts{Title: "CLIENT SETNAME worker"}, Received: true, Arrived: true,
+		}})
+		got := slices.Contains(Service(&m.Service, new(Focus), nil).Actions, greeting)
+		if got != want {
+			t.Errorf("with an answer after %v, it is shown: %v", took, got)
+		}
+	}
+}

@@ -86,7 +86,7 @@ func heartbeats(actions []*steps.Action) map[*steps.Action]bool {
 
 func isRoutine(a *steps.Action) bool {
 	if a.Exchange != nil {
-		return a.Exchange.Routine || a.Exchange.Greets && !a.Exchange.Failed
+		return a.Exchange.Routine || a.Exchange.IsMereGreeting()
 	}
 	return a.Write != nil && a.Write.Routine
 }

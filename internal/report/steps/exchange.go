@@ -39,6 +39,13 @@ func newExchange(recorded *traffic.Exchange, until time.Duration) *Exchange {
 	return e
 }
 
+// IsMereGreeting reports whether a library sends the request on each new connection, and nothing has happened to it. After a
+// timeout, a client may take its late answer for that of the next request.
+func (e *Exchange) IsMereGreeting() bool {
+	isSlow := e.Arrived && e.Request != nil && e.Answer.Arrived-e.Request.Sent > Slow
+	return e.Greets && !e.Troubled() && !isSlow
+}
+
 // Troubled reports whether the client has got an error, or no answer although it has waited.
 func (e *Exchange) Troubled() bool {
 	switch {

@@ -140,6 +140,9 @@ func victimsOf(f Fault) []sim.NodeID {
 
 // The following functions are no methods of [Kind], because users would see those.
 
+// VictimsOf returns the servers that a fault names as its victims.
+func VictimsOf(f Fault) []sim.NodeID { return victimsOf(f) }
+
 // IsOnRequest reports whether a kind is drawn only on request.
 func IsOnRequest(k Kind) bool { return k.onRequest }
 

@@ -87,7 +87,7 @@ func (r savedRun) nthGuess(n int, draw *choice.Stream) runner.Config {
 	}
 	// The failure has not needed these faults. But with other timeouts it may, to keep the order of its steps.
 	if draw.N(4) > 0 {
-		list.Without = nil
+		list.Without, list.Punctual = nil, nil
 	}
 	if draw.N(2) == 0 {
 		repeatOperations(list, 1+int(draw.N(4)))

@@ -44,7 +44,7 @@ func scaleTimes(list *steplist.List, percent uint64) {
 // narrowTimeouts reduces the times and the random durations of a list to a percentage. If the code has narrowed their range,
 // the longest would otherwise wrap around and become the shortest, and a failure often needs some timeouts to be long.
 func narrowTimeouts(list *steplist.List, percent uint64) {
-	list.Without = nil // the first timeouts are not in the list, so nodes may have to wait for each other
+	list.Without, list.Punctual = nil, nil // the first timeouts are not in the list, so nodes may have to wait for each other
 	scaleTimes(list, percent)
 	for i := range list.Steps {
 		list.Steps[i].Draws = steplist.ScaleDurations(list.Steps[i].Draws, percent)

@@ -1,10 +1,13 @@
 package stepshrinker
 
 import (
+	"slices"
+
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/sim"
 )
 
 // absentFrom returns the [steplist.Implicit] kinds of fault whose effects a failing run does not have. Its list must do
@@ -26,6 +29,30 @@ func absentFrom(failed *runner.Result) (absent []string) {
 		}
 	}
 	return absent
+}
+
+// neverPaused returns the servers that a failing run does not pause, if it pauses others. Its list must not pause them either.
+// Otherwise it would leave out their idle timers, and so need pauses that have never happened.
+func neverPaused(failed *runner.Result) (servers []int) {
+	if failed.Config.Steps != nil {
+		return failed.Config.Steps.Punctual
+	}
+	var paused []sim.NodeID
+	for _, e := range failed.PlainPlan() {
+		if faults.KindOf(e.Fault) == faultkind.ClientPause || !hasEffect(faults.Plan{e}, steplist.Pause) {
+			continue
+		}
+		paused = append(paused, faults.VictimsOf(e.Fault)...)
+	}
+	if len(paused) == 0 || slices.Contains(paused, 0) { // which stands for any server
+		return nil
+	}
+	for _, id := range failed.World.Servers() {
+		if !slices.Contains(paused, id) {
+			servers = append(servers, int(id))
+		}
+	}
+	return servers
 }
 
 // hasEffect reports whether a plan has a fault of a kind, or one with the same effect, as a partition has that of a loss.

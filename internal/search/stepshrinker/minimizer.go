@@ -36,7 +36,8 @@ type minimizer struct {
 	origin, span time.Duration // when the fault phase begins and ends
 	advances     bool          // see [minimizer.advanceLastingFaults]
 
-	without []string // see [steplist.List]
+	without  []string // see [steplist.List]
+	punctual []int    // see there too
 
 	best     candidate // it has been played: it has the failure, and its run takes exactly its steps
 	playback           // of best

@@ -53,7 +53,7 @@ func (s Shrink) From(ctx context.Context, failed *runner.Result) (*runner.Result
 	if failed.Counts.Events > mostEvents && !stalls(failed) {
 		return nil, fmt.Errorf("the run has more than %s events", prose.Large(mostEvents))
 	}
-	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config, without: absentFrom(failed)}
+	m := &minimizer{Shrink: s, ctx: ctx, config: failed.Config, without: absentFrom(failed), punctual: neverPaused(failed)}
 	m.config.Record, m.config.Decisions, m.config.LimitPlan = false, nil, false
 	m.config.EventLimit = 4*failed.Counts.Events + 100_000
 	var latest time.Duration
@@ -95,6 +95,6 @@ func ofNodes(r *runner.Result) bool {
 func (m *minimizer) configOf(c candidate, trial *steplist.Trial) runner.Config {
 	config := m.config
 	config.Plan = append(faults.Plan{}, c.plan...) // never nil: that would draw a plan
-	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Trial: trial, Eager: c.eager}
+	config.Steps = &steplist.List{Steps: c.steps, Without: m.without, Punctual: m.punctual, Trial: trial, Eager: c.eager}
 	return config
 }

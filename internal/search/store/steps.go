@@ -16,8 +16,9 @@ import (
 // A ListedRun is the second run of a repro: the same failure as a short list of steps. It has the parameters and the
 // choices of the first.
 type ListedRun struct {
-	Plan      faults.Plan     `json:"plan"`              // the faults that are no steps
-	Without   []string        `json:"without,omitempty"` // see [steplist.List]
+	Plan      faults.Plan     `json:"plan"`               // the faults that are no steps
+	Without   []string        `json:"without,omitempty"`  // see [steplist.List]
+	Punctual  []int           `json:"punctual,omitempty"` // see there too
 	List      []steplist.Step `json:"list"`
 	TraceHash sim.Hash        `json:"traceHash"`
 
@@ -31,7 +32,7 @@ func listedRunOf(r *runner.Result) *ListedRun {
 		return nil
 	}
 	list := r.Config.Steps
-	return &ListedRun{Plan: r.Plan, Without: list.Without, List: list.Steps, TraceHash: r.Hash}
+	return &ListedRun{Plan: r.Plan, Without: list.Without, Punctual: list.Punctual, List: list.Steps, TraceHash: r.Hash}
 }
 
 // addKinds gives the steps the kinds that their envelopes have had in the run of the list. L may be nil.
@@ -52,7 +53,7 @@ func (l *ListedRun) addKinds(r *runner.Result) {
 // ApplyTo returns the run, given the configuration of the first.
 func (l *ListedRun) ApplyTo(c runner.Config) runner.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
-	c.Steps = &steplist.List{Steps: l.List, Without: l.Without}
+	c.Steps = &steplist.List{Steps: l.List, Without: l.Without, Punctual: l.Punctual}
 	return c
 }
 
@@ -68,6 +69,11 @@ func (l *ListedRun) check() error {
 	for _, kind := range l.Without {
 		if !slices.Contains(steplist.Implicit, kind) {
 			return fmt.Errorf("steps: without: %q: want some of %s", kind, strings.Join(steplist.Implicit, ", "))
+		}
+	}
+	for _, node := range l.Punctual {
+		if node < 1 {
+			return fmt.Errorf("steps: punctual: %d: want the number of a node, from 1", node)
 		}
 	}
 	used := make(map[int]bool)

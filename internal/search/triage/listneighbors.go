@@ -113,7 +113,7 @@ func (l listedRun) withoutPauses() (all []Experiment) {
 			return cmp.Compare(record.Of(w).Fired(a.Event).Late, record.Of(w).Fired(b.Event).Late)
 		})
 		config := l.with(l.steps)
-		config.Steps.Punctual = int(node)
+		config.Steps.Punctual = append(slices.Clone(config.Steps.Punctual), int(node))
 		all = append(all, Experiment{"the pauses of " + w.Name(node), latest.Event, config})
 	}
 	return all

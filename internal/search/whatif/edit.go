@@ -123,9 +123,9 @@ func (s *Session) recordChange(ctx context.Context, before *runner.Result, confi
 	if err != nil {
 		return nil, err
 	}
-	// A file can't say that, or that one node is punctual, but it can have the steps that follow.
+	// A file can't say that, but it can have the steps that follow. Those keep a node punctual too, until the next change pauses it.
 	config.Steps = config.Steps.With(newEditor(changed).steps)
-	config.Steps.Known, config.Steps.Punctual = nil, 0
+	config.Steps.Known, config.Steps.Punctual = nil, nil
 	return s.recordList(ctx, config, known)
 }
 

@@ -194,8 +194,8 @@ type List struct {
 	// Without has the [Implicit] kinds of fault that the run lacks, although its setup may allow them.
 	Without []string `json:"without,omitempty"`
 
-	// Punctual is a node that is never paused, for a run that tests whether its pauses matter; or 0.
-	Punctual int `json:"-"`
+	// Punctual has the nodes that are never paused, although others may be. Their timers fire whether the list has them or not.
+	Punctual []int `json:"punctual,omitempty"`
 
 	// Known has the messages of another run, if the list is a change of that one's and this is not nil. Any other message
 	// is delivered at once. The list has no step for it, and would lose it although nobody has asked for that.

@@ -20,7 +20,7 @@ type census struct {
 	sharing   map[member]int    // how many different large collections have an element
 	json      map[string]*Value // nil for a string that is no JSON
 	long      []string          // the different strings and words that may be abridged
-	times     map[string]int    // how many different ones have each text
+	spellings map[string]int    // how many different times or labels have each text
 	paths     map[string]bool   // without their indexes
 	checksums map[stringID]uint32
 }
@@ -76,7 +76,7 @@ func newCensus() *census {
 	return &census{
 		classes: make(map[*Value]*class), byContent: make(map[content]*class), varieties: make(map[varietyKey]*variety),
 		kinds: make(map[*typeInfo]int), sharing: make(map[member]int), json: make(map[string]*Value),
-		paths: make(map[string]bool), times: make(map[string]int), checksums: make(map[stringID]uint32),
+		paths: make(map[string]bool), spellings: make(map[string]int), checksums: make(map[stringID]uint32),
 	}
 }
 
@@ -133,8 +133,9 @@ func (cs *census) classify(v *Value) *class {
 // count adds the first value of a class to the statistics.
 func (cs *census) count(v *Value, c *class) {
 	switch {
-	case v.kind == timeKind:
-		cs.times[v.text]++
+	case v.raw != "":
+		cs.spellings[v.text]++
+		cs.noteLong(v.text)
 	case v.isScalar():
 		cs.noteLong(v.text)
 	case v.kind == structKind:

@@ -61,7 +61,7 @@ func TestStateHasWhatANodeHolds(t *testing.T) {
 		{holding(map[int]string{10: "a", 9: ""}), `{v:{9:"" 10:"a"}}`},
 		{holding(map[string]bool{"y": true, "x": true}), "{v:{x y}}"},
 		{holding(map[string]bool{"y": false, "x": true}), "{v:{x:true y:false}}"},
-		{holding(map[image.Point]embedded{{1, 2}: {3}}), "{v:{{X:1 Y:2}:{term:3}}}"},
+		{holding(map[image.Point]embedded{{1, 2}: {3}}), "{v:{(1,2):{term:3}}}"},
 		{holding(map[*int]int{new(int): 1, new(int): 2}), "{v:2 items}"},
 		{holding(&transaction{phase: 1}), "{v:{phase:prepared votes:nil}}"},
 		{holding[any](embedded{2}), "{v:embedded{term:2}}"},

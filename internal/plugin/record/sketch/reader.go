@@ -147,6 +147,8 @@ func (r *reader) read(v reflect.Value, at place, old *Value) *Value {
 			// The first value of an enumeration has a name that says something.
 			return wordOr(v.IsZero() && !v.CanInt() && !v.CanUint(), text, old)
 		}
+	case info.isLabel && at.depth > 0:
+		return r.readLabel(v, info, at, old)
 	}
 	switch {
 	case v.CanInt() && old != nil && old.kind == numberKind && v.Int() >= 0 && old.bits == uint64(v.Int()):
@@ -320,6 +322,9 @@ func (r *reader) sortedEntries(v reflect.Value, o *object, at place) []mapEntry 
 		entries = append(entries, mapEntry{key, element, text, keyType.Kind() == reflect.String && redact.IsSecret(text)})
 	}
 	r.left = left
+	if r.typeInfo(keyType).isLabel {
+		r.tellLabelsApart(entries, at)
+	}
 	sorted.Func(entries, func(a, b mapEntry) int { return compareKeys(a.text, b.text) })
 	entries = slices.CompactFunc(entries, func(a, b mapEntry) bool { return a.text == b.text })
 	if isBasic(keyType) && !r.typeInfo(keyType).hasString { // the text of such a key never changes

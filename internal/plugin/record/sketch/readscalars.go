@@ -40,7 +40,7 @@ func stringValue(text string, at place, old *Value) *Value {
 func (r *reader) readBytes(data []byte, at place, old *Value) *Value {
 	const bytesPerValue, longestDigest = 16, 64
 	const summedPerValue = 4 << 10 // a checksum costs far less than a copy
-	binary := Value{kind: wordKind}
+	binary := Value{kind: wordKind, binary: true}
 	switch {
 	case len(data)/summedPerValue > r.left/2:
 		r.skip()

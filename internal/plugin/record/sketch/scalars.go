@@ -25,7 +25,7 @@ func (d *draft) scalar(v *Value) {
 	switch {
 	case len(text) > hugeText:
 		text = prose.WithoutEnd(text, d.census.checksum(text))
-	case v.kind == timeKind && d.census != nil && d.census.times[text] > 1:
+	case v.raw != "" && d.census != nil && d.census.spellings[text] > 1:
 		text = v.raw
 	case v.kind == numberKind && d.terse:
 		text = d.census.number(v)

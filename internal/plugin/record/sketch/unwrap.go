@@ -47,3 +47,25 @@ func unwrap(v *Value, kind string, depth int) (items []Item, found bool) {
 	}
 	return nil, false
 }
+
+// IsBinary reports whether a message is bytes that are no text, apart from a few numbers. A hash does not count, since no
+// decoder could make it more readable.
+func IsBinary(message *Value) bool {
+	const fewFields = 3
+	if message == nil || message.kind != structKind {
+		return message != nil && message.binary && !isID(message.text)
+	}
+	hasBytes, others := false, 0
+	for _, item := range message.items {
+		switch {
+		case item.Value.zero:
+		case item.Value.binary && !isID(item.Value.text):
+			hasBytes = true
+		case item.Value.kind == stringKind || !item.Value.isScalar():
+			return false
+		default:
+			others++
+		}
+	}
+	return hasBytes && others <= fewFields
+}

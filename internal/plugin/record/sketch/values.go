@@ -12,10 +12,11 @@ import (
 type Value struct {
 	kind   kind
 	zero   bool      // it is the zero value of its type, or empty
+	binary bool      // it stands for bytes that are no text
 	object uint32    // identifies a struct behind a pointer, or a map, for as long as its node has it; otherwise 0
 	typ    *typeInfo // of a struct
 	text   string    // of a scalar; of a struct, the name of its type if that is not obvious
-	raw    string    // all of a time, if the text has less
+	raw    string    // all of a time or a label, if the text has less
 	bits   uint64    // of a number or a time
 	items  []Item
 	unread int // how many items precede those, in a collection that was too large
