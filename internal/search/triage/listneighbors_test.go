@@ -68,7 +68,10 @@ func listedStory(t *testing.T, s *runner.Scenario, config runner.Config) (*runne
 func TestPausesOfAListAreTold(t *testing.T) {
 	pause := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Pause{Node: 2}}
 	_, story := watchersFailure(t, faults.Plan{pause}, network.Condition{})
-	for _, want := range []string{"b is paused, so its timer fires", "[needed fault F1]", "Still paused, with a timer or a message waiting since: a (50ms)."} {
+	for _, want := range []string{
+		"The failure needs this fault.", "b is paused, which holds up 3 messages", "to b (which is paused)", "[needed fault F1]",
+		"Still paused, with a timer or a message waiting since: b (50ms).",
+	} {
 		if !strings.Contains(story, want) || strings.Contains(story, "delay") {
 			t.Errorf("want %q and no delay in\n%s", want, story)
 		}
