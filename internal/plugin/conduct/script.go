@@ -1,7 +1,6 @@
 package conduct
 
 import (
-	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -184,32 +183,36 @@ func (s *Script) cannot(format string, args ...any) {
 	if !s.c.log.outline.MayRefuse {
 		s.fail(what, s.describeWaiting())
 	}
-	s.refusal = placeInScript() + ": " + what
+	s.refusal = atItsLine(what)
 	panic(endOfScript{})
 }
 
 // fail ends the script with a violation, which names its line.
 func (s *Script) fail(what, details string) {
 	s.skipIfGuessing()
-	s.c.world.Violate(checkname.Script, what, "%s: %s%s", placeInScript(), what, details)
+	s.c.world.Violate(checkname.Script, what, "%s", atItsLine(what+details))
 	panic(endOfScript{})
 }
 
-// placeInScript returns the line that the script has reached. Many steps may share the line of a helper, so its callers follow, as in
-// "helper_test.go:11 < raft_test.go:29".
-func placeInScript() string {
+// atItsLine returns a problem with the line that the script has reached. Many steps may share the line of a helper, so the callers of
+// that follow.
+func atItsLine(problem string) string {
 	frames := callstack.Frames(callstack.Callers(0))
 	library := callstack.Library(frames)
 	var lines []string
 	for _, f := range frames {
-		if strings.HasSuffix(f.Function, ".(*Script).run") || strings.HasPrefix(f.Function, module.Path+"/simtest.") { // its callers
+		if strings.HasSuffix(f.Function, ".(*Script).run") || strings.HasPrefix(f.Function, module.Path+"/internal/run/") { // its callers
 			break
 		}
 		if callstack.IsOwn(f, library) {
 			lines = append(lines, fmt.Sprintf("%s:%d", filepath.Base(f.File), f.Line))
 		}
 	}
-	return cmp.Or(strings.Join(lines, " < "), callstack.OwnLineOf(frames))
+	text := callstack.OwnLineOf(frames) + ": " + problem
+	if len(lines) > 1 {
+		text += " (called from " + strings.Join(lines[1:], " < ") + ")"
+	}
+	return text
 }
 
 // MayRefuse is sim.Script.MayRefuse.

@@ -3,6 +3,7 @@ package conduct_test
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -217,14 +218,14 @@ func TestRefusalInAHelperNamesTheLineOfTheScriptToo(t *testing.T) {
 	deliver := func(s *conduct.Script) {
 		_, _, caller, _ := runtime.Caller(1)
 		_, _, own, _ := runtime.Caller(0)
-		want = fmt.Sprintf("script_test.go:%d < script_test.go:%d: ", own+2, caller)
+		want = fmt.Sprintf(`^script_test.go:%d: .* \(called from script_test.go:%d\)$`, own+2, caller)
 		s.Deliver(aPong)
 	}
 	_, refusal := scripted(t, nil, func(s *conduct.Script) {
 		s.MayRefuse()
 		deliver(s)
 	})
-	if !strings.HasPrefix(refusal, want) {
-		t.Errorf("got the refusal %q, want one that begins with %q", refusal, want)
+	if !regexp.MustCompile(want).MatchString(refusal) {
+		t.Errorf("got the refusal %q, want one that matches %q", refusal, want)
 	}
 }
