@@ -69,8 +69,8 @@ func (p *property) reportsAsEarlier(t testing.TB, file string, replay *replayer.
 		p.reported[cause] = file
 		return false
 	}
-	p.ending.report(t, fmt.Sprintf("%s still fails, in the same way as %s. For its own report: %s",
-		userPath(file), filepath.Base(first), command))
+	p.ending.report(t, fmt.Sprintf("%s still fails in the same way as %s\n    %s\nFor its own report: %s",
+		userPath(file), filepath.Base(first), headline(r.Violations[0]), command))
 	return true
 }
 
