@@ -23,6 +23,10 @@ func TestEndlessCodeIsNamed(t *testing.T) {
 	}
 	for _, c := range all[:slow.Or(2, len(all))] {
 		t.Run(c.habit, func(t *testing.T) {
+			// Go keeps the descriptors of goroutines for ever, and each later kill of a machine would look at all of them.
+			if c.habit == "starts goroutines" && !inOwnProcess(t) {
+				return
+			}
 			asBoth(t, habit(c.habit), func(t *testing.T, add func(w *sim.World) sim.NodeID) {
 				_, err := runBinary(t, func(w *sim.World) { add(w) })
 				stuck, ok := errors.AsType[*executor.StuckError](err)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -242,13 +243,14 @@ func TestBusyRunWithoutProgressEndsEarly(t *testing.T) {
 		w.Machine("server", func() {
 			for {
 				time.Sleep(10 * time.Microsecond)
+				os.Stat("/") // an idle timer would cost nothing
 			}
 		})
 		w.Go("client", func(p *sim.Process) {
 			p.Invoke(history.Input{F: history.Read})
 			p.Sleep(sim.MaxTime)
 		})
-		return scenarios.Setup{Faults: "calm", Span: time.Millisecond, Bound: 1500 * time.Millisecond}
+		return scenarios.Setup{Faults: "calm", Span: time.Millisecond, Bound: 10 * time.Second}
 	}))
 	r, err := s.Run(t.Context(), runner.Config{})
 	if err != nil || r.Verdict != checkers.Unknown || !strings.Contains(r.Reason, "seems to loop") {

@@ -74,6 +74,7 @@ func (d dependent) scenario() *runner.Scenario {
 			w.Machine("backend", func() {
 				go func() {
 					for range time.Tick(d.tick) {
+						os.Stat("/") // an idle ticker would cost nothing
 					}
 				}()
 				panic(http.ListenAndServe(":80", healthy))

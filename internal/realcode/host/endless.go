@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
-	"syscall"
 
 	"seedbed.example/internal/core/callstack"
 	"seedbed.example/internal/realcode/linux"
@@ -21,6 +20,8 @@ const (
 	mostPrints  = 300_000   // times to its standard output and error, which a loop that sleeps a little may do for ever
 )
 
+const standardError = 2 // its descriptor
+
 var errEndless = errors.New("it was ended at a limit")
 
 // countWritten ends the run if a call has been a write too many.
@@ -32,7 +33,7 @@ func (p *linuxProgram) countWritten(k *linux.Kernel, call *linux.Call, bytes int
 		if p.written > mostWritten {
 			p.endAtLimit("writes more than 512 MiB to files", call)
 		}
-	case descriptor <= syscall.Stderr && p.piped == nil:
+	case descriptor <= standardError && p.piped == nil:
 		p.prints++
 		if p.prints > mostPrints {
 			p.endAtLimit("prints more than 300,000 times", call)

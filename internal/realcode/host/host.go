@@ -131,7 +131,7 @@ func (w *Host) Intercept(e engine.Event) (taken bool) {
 func (w *Host) close() {
 	w.endMachines()
 	if w.endless != "" && w.machines { // or the next run would begin with gigabytes of garbage
-		debug.FreeOSMemory() //seedbed:allow the run is over
+		debug.FreeOSMemory()
 	}
 	w.finishTraffic()
 	w.keepDumps()
