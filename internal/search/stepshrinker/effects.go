@@ -31,20 +31,22 @@ func absentFrom(failed *runner.Result) (absent []string) {
 	return absent
 }
 
-// neverPaused returns the servers that a failing run does not pause, if it pauses others. Its list must not pause them either.
+// neverPaused returns the servers that a failing run does not pause, if it pauses anything. Its list must not pause them either.
 // Otherwise it would leave out their idle timers, and so need pauses that have never happened.
 func neverPaused(failed *runner.Result) (servers []int) {
 	if failed.Config.Steps != nil {
 		return failed.Config.Steps.Punctual
 	}
-	var paused []sim.NodeID
-	for _, e := range failed.PlainPlan() {
-		if faults.KindOf(e.Fault) == faultkind.ClientPause || !hasEffect(faults.Plan{e}, steplist.Pause) {
-			continue
-		}
-		paused = append(paused, faults.VictimsOf(e.Fault)...)
+	if slices.Contains(absentFrom(failed), steplist.Pause) { // which says it for all
+		return nil
 	}
-	if len(paused) == 0 || slices.Contains(paused, 0) { // which stands for any server
+	var paused []sim.NodeID // a fault of a client adds none
+	for _, e := range failed.PlainPlan() {
+		if hasEffect(faults.Plan{e}, steplist.Pause) {
+			paused = append(paused, faults.VictimsOf(e.Fault)...)
+		}
+	}
+	if slices.Contains(paused, 0) { // which stands for any server
 		return nil
 	}
 	for _, id := range failed.World.Servers() {
