@@ -145,7 +145,7 @@ func size(c *triage.Case, account string) string {
 	}
 	late := ""
 	if s.Late {
-		late = "\nThe time for shrinking ran out before it was done, so a smaller run may fail too."
+		late = "\nShrinking was ended early, so a smaller run may fail too."
 	} else if s.Spent {
 		late = "\nThe budget for shrinking was used up, so a smaller run may fail too: seedbed shrink goes on with the file."
 		if c.Path == "" {

@@ -22,7 +22,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 	if err != nil {
 		t.Errorf("the failures could not be grouped by their causes: %s", readable(err.Error()))
 	}
-	if grouped.Late {
+	if grouped.Late && !p.ending.interrupted() {
 		p.note(t, "the time for grouping the failures ran out: add -timeout 0")
 	}
 
