@@ -36,6 +36,7 @@ func TestGuideToCI(t *testing.T) {
 	p.run(t, dir, "go test", 0, "ok")
 	counts := strings.Replace(p.take(t, "SEEDBED_COUNTS=FILE"), "FILE", "$PWD/counts.jsonl", 1)
 	run(t, dir, counts+" go test && cat counts.jsonl", 0, `"test":"TestRegister"`, `"runs":1000`)
+	p.run(t, dir, "go doc seedbed.example/simtest", 0, "SEEDBED_COUNTS", "neverDrawn")
 	p.take(t, "go tool simtest") // it takes minutes to build, and the test of the guide to services runs it
 
 	// With faults of the network the register has a bug.
