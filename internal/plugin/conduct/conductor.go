@@ -229,7 +229,7 @@ func (c *conductor) handle(b *backlog, in *input) {
 	case len(c.log.taken) == earlier: // the network has dropped it after all
 		b.messages = slices.DeleteFunc(b.messages, func(other *input) bool { return other == in })
 	case w.Trace() != nil:
-		c.noteDelivery(in, latest, c.log.taken[earlier])
+		c.noteDelivery(b, in, latest, c.log.taken[earlier])
 	}
 }
 

@@ -26,16 +26,26 @@ func (c *conductor) noteMishap(m steplist.Mishap) {
 }
 
 // noteDelivery notes a message that is late or duplicated. Step has just delivered it, and it had to arrive by latest.
-func (c *conductor) noteDelivery(in *input, latest time.Duration, step steplist.Taken) {
+func (c *conductor) noteDelivery(b *backlog, in *input, latest time.Duration, step steplist.Taken) {
+	arrived := b.lateUntil(step.Time, latest)
 	mishap := steplist.Mishap{Kind: steplist.Delay, Event: in.packet.Sent, Delivery: step.Step}
 	if step.Again {
 		mishap.Kind, mishap.Event = steplist.Duplicate, step.Event
-	} else if step.Time > latest {
+	} else if arrived > latest {
 		mishap.Kind = steplist.Pause
 	}
-	if step.Again || !in.local() && step.Time > in.earliest+c.slowest(&in.packet) {
+	if step.Again || !in.local() && arrived > in.earliest+c.slowest(&in.packet) {
 		c.noteMishap(mishap)
 	}
+}
+
+// lateUntil returns until when the list has held up a message that is not handled before now. If the list can't pause the
+// node, any wait after latest is for the node's own disk, or for a fault of the plan.
+func (b *backlog) lateUntil(now, latest time.Duration) time.Duration {
+	if b.mayPause {
+		return now
+	}
+	return min(now, latest)
 }
 
 // noteLosses notes the messages that could have arrived by the end of the list, and have not.
@@ -53,11 +63,12 @@ func (c *conductor) noteLosses() {
 			delivery := c.deliveryOf(in)
 			delivery.ID = l.lastID + 1
 			mishap := steplist.Mishap{Kind: steplist.Loss, Event: in.packet.Sent, Delivery: delivery}
+			late := b.lateUntil(w.Now(), in.latest)
 			switch {
 			case in.optional:
-			case w.Now() > in.latest:
+			case late > in.latest:
 				mishap.Kind = steplist.Pause
-			case w.Now() > in.earliest+c.slowest(&in.packet):
+			case late > in.earliest+c.slowest(&in.packet):
 				mishap.Kind = steplist.Delay
 			default: // it is on its way
 				continue

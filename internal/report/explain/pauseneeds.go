@@ -30,6 +30,7 @@ func (fr *frame) joinPauses(needs []need) (joined []need) {
 		first.text = fmt.Sprintf("from %v to %v: %s is paused, so its timer fires %v late, and it holds up %s",
 			moment(p.until-p.late), moment(p.until), fr.name(p.node), moment(p.late), n.pause.messages)
 		first.at, first.lines = p.until-p.late, slices.Concat(n.lines, first.lines)
+		first.events = slices.Concat(first.events, n.events)
 	}
 	return joined
 }
