@@ -39,9 +39,8 @@ func All(t testing.TB) (all []Failure) {
 	for _, dir := range []string{"internal/search/explore/testdata/repros", "examples/flaws/testdata"} {
 		paths, _ := filepath.Glob(filepath.Join(root, dir, "*"+store.ReproSuffix))
 		for _, path := range paths {
-			name := strings.TrimSuffix(filepath.Base(path), store.ReproSuffix)
-			if slow.Enabled || slices.Contains(quick, name) {
-				all = append(all, open(t, name, path))
+			if slow.Enabled || slices.Contains(quick, nameOf(path)) {
+				all = append(all, Open(t, path))
 			}
 		}
 	}
@@ -51,8 +50,12 @@ func All(t testing.TB) (all []Failure) {
 	return all
 }
 
-func open(t testing.TB, name, path string) Failure {
+func nameOf(path string) string { return strings.TrimSuffix(filepath.Base(path), store.ReproSuffix) }
+
+// Open returns the failure in one of those files.
+func Open(t testing.TB, path string) Failure {
 	t.Helper()
+	name := nameOf(path)
 	repro, err := store.OpenRepro(path)
 	if err != nil {
 		t.Fatal(err)

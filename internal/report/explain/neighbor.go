@@ -32,7 +32,8 @@ func (n Neighbor) IsFault() bool {
 	return n.Without != AllFaults && !strings.HasPrefix(n.Without, FirstOperation)
 }
 
-func (n Neighbor) events() []uint64 { return append([]uint64{n.Event}, n.Others...) }
+// Events returns its Event and the Others.
+func (n Neighbor) Events() []uint64 { return append([]uint64{n.Event}, n.Others...) }
 
 // Passes reports whether the neighbor has no violation at all.
 func (n Neighbor) Passes() bool { return n.Result.Verdict == checkers.Holds }

@@ -61,7 +61,7 @@ func (l listedRun) lossesBeforeStall(ctx context.Context, s *runner.Scenario, kn
 
 func isAnyKnown(mishaps []steplist.Mishap, known []explain.Neighbor) bool {
 	return slices.ContainsFunc(mishaps, func(m steplist.Mishap) bool {
-		return slices.ContainsFunc(known, func(n explain.Neighbor) bool { return n.Event == m.Event || slices.Contains(n.Others, m.Event) })
+		return slices.ContainsFunc(known, func(n explain.Neighbor) bool { return slices.Contains(n.Events(), m.Event) })
 	})
 }
 
@@ -71,19 +71,10 @@ func (l listedRun) passesWithout(ctx context.Context, s *runner.Scenario, what s
 		return nil
 	}
 	var sendings []uint64
-	steps, id := slices.Clone(l.steps), l.unusedID()
-	for _, m := range slices.Backward(mishaps) { // so that the messages of one step stay in order
-		isLate := func(s steplist.Step) bool { return s.ID == m.Delivery.ID }
-		if slices.ContainsFunc(l.steps, isLate) {
-			steps = slices.DeleteFunc(steps, isLate)
-		} else { // the deliveries that a list lacks all have the same ID
-			m.Delivery.ID = id
-			id++
-		}
-		steps = deliveredAtOnce(steps, m.Delivery)
+	for _, m := range mishaps {
 		sendings = append(sendings, m.Event)
 	}
-	neighbors := runExperiments(ctx, s, l.result, []Experiment{{what, mishaps[0].Event, l.with(steps)}})
+	neighbors := runExperiments(ctx, s, l.result, []Experiment{{what, mishaps[0].Event, l.without(sendings...)}})
 	if len(neighbors) == 0 || !neighbors[0].Passes() {
 		return nil
 	}

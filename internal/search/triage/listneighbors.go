@@ -47,6 +47,7 @@ func listNeighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []
 	}
 	neighbors = append(neighbors, l.jointCauses(ctx, s, neighbors)...)
 	neighbors = append(neighbors, l.lossesBeforeStall(ctx, s, neighbors)...)
+	neighbors = confirmTogether(ctx, s, r, neighbors)
 
 	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
@@ -81,11 +82,6 @@ func (l listedRun) with(steps []steplist.Step) runner.Config {
 	return config
 }
 
-// stepsWithout returns the steps of the run, except for one.
-func (l listedRun) stepsWithout(id int) []steplist.Step {
-	return slices.DeleteFunc(slices.Clone(l.steps), func(s steplist.Step) bool { return s.ID == id })
-}
-
 func (l listedRun) withoutEachCrash() (all []Experiment) {
 	for _, t := range l.taken {
 		if !t.Do.EndsNode() {
@@ -96,7 +92,7 @@ func (l listedRun) withoutEachCrash() (all []Experiment) {
 		if t.Do == steplist.Kill {
 			entry.Fault = faults.Kill{Nodes: nodes}
 		}
-		all = append(all, Experiment{explain.NameFault(l.result, entry), t.Event, l.with(l.stepsWithout(t.ID))})
+		all = append(all, Experiment{explain.NameFault(l.result, entry), t.Event, l.without(t.Event)})
 	}
 	return all
 }
@@ -112,9 +108,7 @@ func (l listedRun) withoutPauses() (all []Experiment) {
 		latest := slices.MaxFunc(late, func(a, b steplist.Taken) int {
 			return cmp.Compare(record.Of(w).Fired(a.Event).Late, record.Of(w).Fired(b.Event).Late)
 		})
-		config := l.with(l.steps)
-		config.Steps.Punctual = append(slices.Clone(config.Steps.Punctual), int(node))
-		all = append(all, Experiment{"the pauses of " + w.Name(node), latest.Event, config})
+		all = append(all, Experiment{"the pauses of " + w.Name(node), latest.Event, l.without(latest.Event)})
 	}
 	return all
 }
@@ -124,16 +118,12 @@ func (l listedRun) withEachMessageInTime() (all []Experiment) {
 	w, messages := l.result.World, explain.MessagesOf(l.result)
 	for _, m := range l.account.Mishaps {
 		delivery := m.Delivery
-		steps := l.stepsWithout(delivery.ID)
-		if m.Kind != steplist.Duplicate {
-			steps = deliveredAtOnce(steps, delivery)
-		}
 		kind := messages.Which(m.Event)
 		what := fmt.Sprintf("the %s of %s to %s", m.Kind, kind, w.Name(sim.NodeID(delivery.Node)))
 		if m.Kind == steplist.Pause {
 			what = fmt.Sprintf("the pause of %s that holds up %s", w.Name(sim.NodeID(delivery.Node)), kind)
 		}
-		all = append(all, Experiment{what, m.Event, l.with(steps)})
+		all = append(all, Experiment{what, m.Event, l.without(m.Event)})
 	}
 	return all
 }
@@ -166,14 +156,8 @@ func (l listedRun) withEachMessageInOrder() (all []Experiment) {
 		if !isListed || slices.ContainsFunc(account.Mishaps, func(m steplist.Mishap) bool { return m.Event == sent }) {
 			continue
 		}
-		delivery.ID = l.unusedID()
-		for _, t := range l.taken {
-			if t.Do == steplist.Deliver && t.Event != 0 && events[t.Event-1].Cause == sent {
-				delivery = t.Step
-			}
-		}
 		what := fmt.Sprintf("the delay of %s to %s", messages.Which(sent), w.Name(sim.NodeID(delivery.Node)))
-		all = append(all, Experiment{what, sent, l.with(deliveredAtOnce(l.stepsWithout(delivery.ID), delivery))})
+		all = append(all, Experiment{what, sent, l.without(sent)})
 	}
 	return all
 }
