@@ -26,9 +26,16 @@ type Software interface {
 	// State describes what it is doing now.
 	State() State
 
-	// Threads returns lines that say where its goroutines wait, and does not change the run. The lower the rank, the more
-	// likely the lines show why there is no progress.
-	Threads() (lines []string, rank int)
+	// Threads says where its goroutines wait, in the order of their ranks. It does not change the run.
+	Threads() []Wait
+}
+
+// A Wait is a place at which goroutines wait.
+type Wait struct {
+	Text       string // such as "for a mutex in store.Put (store.go:20)", and then a line for each holder of the mutex
+	Goroutines int
+	Rank       int  // the lower it is, the more likely the wait is why there is no progress
+	Suspect    bool // the goroutines want or hold a mutex, or handle a request
 }
 
 // A State has the words for what a server or client is doing. Each field is "" if it does not apply.

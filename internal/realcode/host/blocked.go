@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/callstack"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/realcode/child"
 )
 
@@ -21,7 +21,7 @@ const (
 	mostBlockedLines = 3 // of one stack
 )
 
-func (p *inProcess) describeGoroutines() ([]string, int) {
+func (p *inProcess) describeGoroutines() []life.Wait {
 	var all []child.Goroutine
 	for _, blocked := range p.goroutines.Blocked() {
 		g := child.Goroutine{Number: blocked.Number, Reason: blocked.Reason, Stack: callstack.Frames(blocked.Stack)}
@@ -33,9 +33,9 @@ func (p *inProcess) describeGoroutines() ([]string, int) {
 	return describeBlocked(all)
 }
 
-func (p *inChild) describeGoroutines() ([]string, int) {
+func (p *inChild) describeGoroutines() []life.Wait {
 	if p.binary.Native != nil {
-		return nil, 0
+		return nil
 	}
 	return describeBlocked(p.life.Goroutines()) //seedbed:allow asking the child process changes nothing outside
 }
@@ -59,25 +59,17 @@ type blockedGroup struct {
 	size      int
 }
 
-// describeBlocked returns a line for each place at which goroutines wait, and below it those about the holders of a mutex.
-// The rank is the suspicion of the first line.
-func describeBlocked(all []child.Goroutine) (lines []string, rank int) {
+// describeBlocked returns the places at which goroutines wait, the most suspicious first.
+func describeBlocked(all []child.Goroutine) (waits []life.Wait) {
 	groups := groupBlocked(all)
-	if len(groups) == 0 {
-		return nil, 0
-	}
 	slices.SortStableFunc(groups, func(a, b *blockedGroup) int { return cmp.Compare(a.suspicion, b.suspicion) })
 	for _, group := range groups {
-		verb := "wait"
-		if group.size == 1 {
-			verb = "waits"
-		}
-		lines = append(lines, fmt.Sprintf("%s %s %s", prose.LargeCount(group.size, "goroutine"), verb, group.wait))
-		for _, holder := range group.holders {
-			lines = append(lines, "  "+holder)
-		}
+		waits = append(waits, life.Wait{
+			Text:       strings.Join(append([]string{group.wait}, group.holders...), "\n"),
+			Goroutines: group.size, Rank: int(group.suspicion), Suspect: group.suspicion <= owesAnswer,
+		})
 	}
-	return lines, int(groups[0].suspicion)
+	return waits
 }
 
 // groupBlocked leaves out the goroutines that are merely idle, and groups the others.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/realcode/crashloop"
 	"seedbed.example/internal/realcode/seeded"
@@ -107,13 +108,12 @@ func (w *Host) excuseExits(p *actor, disk crashloop.Disk) {
 	}
 }
 
-// BlockedGoroutines returns lines that say where the goroutines of a machine or a Go program wait, and who holds the
-// mutexes that they want. It returns nil for other nodes, and does not change the run. The lower the rank, the more
-// likely the lines show why there is no progress.
-func (w *Host) BlockedGoroutines(id int) (lines []string, rank int) {
-	p, ok := w.actor(engine.NodeID(id)).program.(interface{ describeGoroutines() ([]string, int) })
+// BlockedGoroutines says where the goroutines of a machine or a Go program wait, and who holds the mutexes that they want.
+// It returns nil for other nodes, and does not change the run.
+func (w *Host) BlockedGoroutines(id int) []life.Wait {
+	p, ok := w.actor(engine.NodeID(id)).program.(interface{ describeGoroutines() []life.Wait })
 	if !ok {
-		return nil, 0
+		return nil
 	}
 	return p.describeGoroutines()
 }

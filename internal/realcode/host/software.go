@@ -44,7 +44,7 @@ func (s software) State() life.State {
 }
 
 // Threads implements [life.Software].
-func (s software) Threads() (lines []string, rank int) { return s.host.BlockedGoroutines(int(s.ID())) }
+func (s software) Threads() []life.Wait { return s.host.BlockedGoroutines(int(s.ID())) }
 
 var errExitedWell = errors.New("exit status 0")
 

@@ -127,5 +127,5 @@ func (r *recovery) recordUnfinished(when, missing, details string) {
 			text += audience.ForAuthor("\nA system that needs a quorum in each of several groups sets Setup.Groups.")
 		}
 	}
-	recordFinding(w, strings.TrimSpace(text)+"\n"+blockedGoroutines(w))
+	recordFinding(w, withBlockedGoroutines(w, text))
 }

@@ -1,11 +1,9 @@
 package runner
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
-	"seedbed.example/internal/base/sorted"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/record"
@@ -46,36 +44,6 @@ func waiting(w *engine.World) string {
 		lines = append(lines, fmt.Sprintf("%s: %s", w.Name(id), status(w, id)))
 	}
 	return strings.Join(lines, "\n")
-}
-
-// blockedGoroutines says where the goroutines of the servers wait, in lines that end with a newline. It is for reports
-// only: the message of a violation is saved and compared, and must not change with each line number.
-func blockedGoroutines(w *engine.World) string {
-	var distinct []string
-	servers, ranks := make(map[string][]string), make(map[string]int)
-	for _, id := range w.Servers() {
-		software := life.Of(w, id).Software
-		if software == nil {
-			continue
-		}
-		lines, rank := software.Threads()
-		if len(lines) == 0 || !w.Up(id) {
-			continue
-		}
-		places := "  " + strings.Join(lines, "\n  ")
-		if servers[places] == nil {
-			distinct = append(distinct, places)
-		}
-		servers[places] = append(servers[places], w.Name(id))
-		ranks[places] = rank
-	}
-	// A report cuts the end of a long list.
-	sorted.StableFunc(distinct, func(a, b string) int { return cmp.Compare(ranks[a], ranks[b]) })
-	var text strings.Builder
-	for _, places := range distinct {
-		fmt.Fprintf(&text, "Blocked goroutines of %s:\n%s\n", sketch.And(servers[places]), places)
-	}
-	return text.String()
 }
 
 // waitsAt returns the words that say in which line of the test a process waits, or "".
