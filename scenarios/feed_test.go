@@ -106,6 +106,8 @@ func TestFeedChecksWhatItPromises(t *testing.T) {
 		case found == nil && c.want == "":
 		case found == nil || c.want == "" || found.Kind != c.want:
 			t.Errorf("%q with %+v: got %v, want %q", c.bug, c.feed, found, c.want)
+		case c.want == "lost" && !strings.Contains(found.Message, "never received it"):
+			t.Errorf("%q: the violation does not speak of a feed: %s", c.bug, found.Message)
 		case len(found.Counterexample.Operations) < 2:
 			t.Errorf("%q: the violation lacks its operations: %s", c.bug, found.Message)
 		}

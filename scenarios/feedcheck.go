@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"seedbed.example/checkers"
 	"seedbed.example/checkers/workload"
@@ -27,6 +29,7 @@ func (r *feedRun) check() (checkers.Verdict, []checkers.Violation) {
 		}
 		queue := r.asQueue(i+1, s)
 		add(queue, workload.TotalQueue{})
+		tellAsFeed(found, i+1)
 		if r.ExactlyOnce && len(found) == 0 {
 			add(queue, workload.Queue{})
 		}
@@ -39,6 +42,23 @@ func (r *feedRun) check() (checkers.Verdict, []checkers.Violation) {
 		return checkers.Violated, found
 	}
 	return checkers.Holds, nil
+}
+
+// tellAsFeed rewords the losses among the violations of a subscriber's queue, since the user has no queue.
+func tellAsFeed(violations []checkers.Violation, client int) {
+	for i, v := range violations {
+		example := v.Counterexample
+		published := slices.IndexFunc(example.Operations, func(op history.Operation) bool {
+			return op.Input.(history.Input).F == history.Enqueue
+		})
+		if v.Kind != "lost" || published < 0 {
+			continue
+		}
+		value := example.Operations[published].Input.(history.Input).Value
+		reason := fmt.Sprintf("lost: the publication of %q was acknowledged, but client %d never received it", value, client)
+		violations[i].Message = strings.Replace(v.Message, example.Reason, reason, 1)
+		example.Reason = reason
+	}
 }
 
 // asQueue returns all publications, and the subscriptions of one client that have brought something.

@@ -88,8 +88,14 @@ func (p *property) commandFor(seed, runs uint64, more ...string) string {
 	return p.commandWith(append([]string{fmt.Sprintf("%s=%d", seedVariable, seed)}, more...)...)
 }
 
-// hashSetting returns the variable with which a command can tell whether it still makes the run with this trace hash.
-func hashSetting(hash sim.Hash) string { return hashVariable + "=" + judge.ShortHash(hash) }
+// hashSetting returns the variable with which a command can tell whether it still makes the run with this trace hash. A run
+// that has never ended has no hash, and so gets no variable.
+func hashSetting(hash sim.Hash) []string {
+	if hash == 0 {
+		return nil
+	}
+	return []string{hashVariable + "=" + judge.ShortHash(hash)}
+}
 
 // commandForSeed is commandFor if the seed alone decides a run.
 func (p *property) commandForSeed(seed uint64, more ...string) string {

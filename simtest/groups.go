@@ -53,7 +53,7 @@ func (p *property) failGroups(t *testing.T, r *explore.Report) {
 func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Failure, runs string) {
 	t.Helper()
 	failure.AfterRuns = found.AfterRuns
-	command := p.commandFor(found.Seed, found.AfterRuns, hashSetting(found.Hash))
+	command := p.commandFor(found.Seed, found.AfterRuns, hashSetting(found.Hash)...)
 	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, found.AfterRuns)
 	if runs != "" {
 		what += ", and stands for " + runs
@@ -81,7 +81,7 @@ func (p *property) keepFailures(t *testing.T, log *searchLog, next func(*explore
 	p.keeper = triage.Keeper{Scenario: p.scenario, Path: p.triage(t).Path}
 	return func(r *explore.Report) {
 		for _, f := range p.keeper.Unseen(r.Failures) {
-			what, command := fmt.Sprintf("seed %d fails", f.Seed), p.commandFor(f.Seed, f.AfterRuns, hashSetting(f.Hash))
+			what, command := fmt.Sprintf("seed %d fails", f.Seed), p.commandFor(f.Seed, f.AfterRuns, hashSetting(f.Hash)...)
 			where := ", and is being saved in " + userPath(savedDir(p.test))
 			p.sumUpAtOnce(headline(f.Violations[0]), what+where, command)
 			if !p.settings.keepGoing { // the hunt ends here, and the shrinker saves the run before it begins

@@ -58,7 +58,7 @@ func (p *property) runOne(t *testing.T, seed uint64) {
 		}
 		fail := func(t *testing.T) {
 			t.Helper()
-			p.fail(t, triage.Failure{Config: config}, what, p.commandForSeed(seed, hashSetting(result.Hash)))
+			p.fail(t, triage.Failure{Config: config}, what, p.commandForSeed(seed, hashSetting(result.Hash)...))
 		}
 		if t == p.owner {
 			inSubtest(t, seedTest(seed), fail)
