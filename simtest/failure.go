@@ -25,6 +25,9 @@ const (
 	maxPlanLines      = 8
 )
 
+// longStoryLines is from how many lines on a report says how to search its steps.
+const longStoryLines = 100
+
 // firstReport is what is known about a failure before it is shrunk.
 func firstReport(r *runner.Result, what, command string, isSaved bool) string {
 	what += ", and is being shrunk"
@@ -63,7 +66,8 @@ func savedLine(c *triage.Case) string {
 
 // explained describes a failing run, and how it happened.
 func explained(r recorded) string {
-	explanation := explain.Run(r.Result, r.neighbors...)
+	sought := os.Getenv(grepVariable)
+	explanation := explain.Mentioning(sought, r.Result, r.neighbors...)
 	text := violationText(r.Result, fitted(explain.Titled(r.Violations[0].Checker, explanation.Headline)))
 	if explanation.Needs.Heading != "" {
 		text += "\n\n" + prose.Shorten(explanation.Needs.String())
@@ -71,6 +75,9 @@ func explained(r recorded) string {
 	story := strings.TrimSuffix(explanation.Story(), "\n")
 	if story != "" {
 		text += "\n\nHow it happened:\n    " + indented(story)
+	}
+	if sought == "" && strings.Count(story, "\n") > longStoryLines {
+		text += "\nTo see only the steps that mention a text, such as an ID, set " + grepVariable + " to it."
 	}
 	return readable(text)
 }

@@ -40,6 +40,7 @@ const (
 	doctorVariable    = doctor.SeedsVariable
 	doctorOutVariable = doctor.OutVariable
 	traceVariable     = "SEEDBED_TRACE"
+	grepVariable      = "SEEDBED_GREP"
 	disksVariable     = "SEEDBED_DISKS"
 	keepGoingVariable = "SEEDBED_KEEP_GOING"
 	countsVariable    = "SEEDBED_COUNTS"

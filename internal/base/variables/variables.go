@@ -18,7 +18,7 @@ const variablePrefix = "SEEDBED_"
 var userVariables = []string{
 	"SEED", "SEEDS", "FROM", "FOR", "SET", "STRATEGY", "IGNORE", "FLEET", "TRACE", "HUNTS", "DOCTOR", "DOCTOR_OUT",
 	"SCHEDULE", "DEBUG", "POSTGRES", "REDIS", "SABOTAGE", "DISKS", "KEEP_GOING", "SUMMARY", "COUNTS", "DEPTH", "LIKE_AMD64",
-	"REPLAY", "SEED_HASH", "WRITE_TEST", "SHRINK_FOR",
+	"REPLAY", "SEED_HASH", "WRITE_TEST", "SHRINK_FOR", "GREP",
 }
 
 // LikeAMD64 is the variable whose value 0 leaves arm64 its own hash of maps and its own floating point.

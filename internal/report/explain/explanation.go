@@ -78,7 +78,13 @@ type Field struct {
 // Run explains a recorded run. With neighbors, it also says which faults and choices are causes, and what differs without
 // them. Without a recording, the explanation is only the violation.
 func Run(result *runner.Result, neighbors ...Neighbor) *Explanation {
+	return Mentioning("", result, neighbors...)
+}
+
+// Mentioning is like [Run], but tells only the steps that mention a text, with their causes. The text "" selects the whole story.
+func Mentioning(text string, result *runner.Result, neighbors ...Neighbor) *Explanation {
 	r := newRun(result)
+	r.sought = text
 	r.needed = r.neededMessages(neighbors)
 	var e *Explanation
 	if isService(r) {

@@ -32,8 +32,12 @@ func serviceStory(r *run, neighbors []Neighbor) *Explanation {
 	}
 	service, focus := serviceOf(r.result, r.to), focusOf(r)
 	r.focusOnAssertion(focus, service)
-	shown := selection.Service(service, focus, passing)
+	r.focusOnLastRequest(focus, service)
 	teller := &actionTeller{r, diskTeller{focus, selection.DamagedFiles(service.Actions), selection.Losses(service.Actions, focus)}}
+	if r.sought != "" {
+		return teller.tellMentions(service)
+	}
+	shown := selection.Service(service, focus, passing)
 	for _, n := range neighbors { // the line of a tested choice must find its place between the actions
 		next := slices.IndexFunc(service.Actions, func(a *steps.Action) bool { return a.Event >= n.Event })
 		if next >= 0 && service.Actions[next].Kind != steps.Misses {
@@ -133,7 +137,7 @@ func (o *outline) addStep(a *steps.Action) {
 	if during != "" {
 		l.Text = "during " + during + ": " + l.Text
 	}
-	if o.focus.Proves(t) {
+	if o.focus.Proves(t) && t != o.focus.LastRequest {
 		l.Violation = t.Operation.Invoked == o.counterexample().Unexplained.Invoked
 		if a.Kind == steps.Asks {
 			l.Text += "\nas an operation: " + o.operation(t)

@@ -39,7 +39,7 @@ func (r *run) stress() (sentences []string) {
 				sentences = append(sentences, fmt.Sprintf("The clients write values of %d bytes.%s", f.Bytes, advice))
 			}
 		case faults.Outage:
-			if !audience.IsLearner() {
+			if !audience.IsLearner() && e.For >= time.Minute { // a shorter one is an ordinary fault, and excluding it is no cure
 				sentences = append(sentences, `If the system need not outlast an outage of minutes, add "outage" to Setup.Without.`)
 			}
 		}

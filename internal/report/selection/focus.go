@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"seedbed.example/internal/report/steps"
 	"seedbed.example/sim"
 )
 
@@ -19,6 +20,8 @@ type Focus struct {
 	Calm     time.Duration   // when the faults have ended, or 0
 	Stalled  bool            // clients wait in vain since then
 	Load     bool            // it is about how many requests succeed, and no single one matters
+
+	LastRequest *steps.Task // of the asserter, if that is a client; or nil
 }
 
 // Mentions reports whether a text has the subject or one of the values.

@@ -203,9 +203,9 @@ func racing(actions []*steps.Action) map[*steps.Task]bool {
 	return raced
 }
 
-// Proves reports whether a task is an operation of the evidence.
+// Proves reports whether a task is an operation of the evidence, or the request that a client has made its assertion about.
 func (f *Focus) Proves(t *steps.Task) bool {
-	return t.Operation != nil && f.Evidence[t.Operation.Invoked]
+	return t == f.LastRequest || t.Operation != nil && f.Evidence[t.Operation.Invoked]
 }
 
 // foldActions returns the actions of a task without those that repeat the one before, and without further losses of
