@@ -24,6 +24,7 @@ type outputs struct {
 	test    string // file
 	disks   string // directory
 	explain bool
+	grep    string // the text that the steps of the explanation must mention
 }
 
 func (o *outputs) flags(c *cobra.Command) {
@@ -33,11 +34,15 @@ func (o *outputs) flags(c *cobra.Command) {
 	c.Flags().StringVar(&o.test, "test", "", "write the failure to a new `FILE` that ends in _test.go, as a Go test with a script")
 	c.Flags().StringVar(&o.disks, "disks", "", "write the files of each server, and a dump of each database, to a new `DIRECTORY`")
 	c.Flags().BoolVar(&o.explain, "explain", false, "explain step by step how the violation happened")
+	c.Flags().StringVar(&o.grep, "grep", "", "explain only the steps that mention `TEXT`, such as an ID, and their causes")
 }
+
+// explains reports whether the steps of the run are printed.
+func (o *outputs) explains() bool { return o.explain || o.grep != "" }
 
 // needTrace reports whether the run must be recorded.
 func (o *outputs) needTrace() bool {
-	return o.trace != "" || o.html != "" || o.report != "" || o.test != "" || o.explain
+	return o.trace != "" || o.html != "" || o.report != "" || o.test != "" || o.explains()
 }
 
 // check returns an error if a file would replace an input of the command, or the other

@@ -31,6 +31,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 
 ` + claimsHelp,
 		Example: `  seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --explain
+  seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --grep 'client 2'
   seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --html run.html --trace run.txt
   seedbed replay repros/raft-staleLeaderRead-2-b8cc317d.repro.json --correct
   seedbed replay claim:figure-8 --explain`,
@@ -62,7 +63,7 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 			unwritten := a.writeOutputs(&outputs, replay.Result)
 			a.exitWith(replay.Result.Verdict)
 			if a.json() {
-				object := a.newRunObject(replay.Result, wall, outputs)
+				object := a.newRunObject(replay.Result.Listed(), wall, outputs)
 				object.Error = errorText(unwritten)
 				object.Replay = &replayObject{
 					repro.Violation, replay.SameViolation, replay.SameTrace,
@@ -84,14 +85,14 @@ testdata/seedbed or testdata/fuzz, run the command in the test's module.
 			if replay.AboutSoftware() != "" {
 				lines = append(lines, replay.AboutSoftware())
 			}
-			if replay.Result.Verdict == checkers.Violated && !outputs.explain {
+			if replay.Result.Verdict == checkers.Violated && !outputs.explains() {
 				lines = append(lines, fmt.Sprintf("Explain: %s replay %s --explain", self(), quote(args[0])))
 			}
 			if replay.Renewal != "" && !correct {
 				lines = append(lines, fmt.Sprintf("Save:    %s shrink %s", self(), quote(args[0])))
 			}
 			a.printer().Block(append(lines, outputs.lines()...))
-			a.printer().RunNumbers(replay.Result, wall)
+			a.printer().RunNumbers(replay.Result.Listed(), wall)
 			return unwritten
 		},
 	}

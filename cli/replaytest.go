@@ -152,6 +152,9 @@ func (a *app) runTest(file testrun.File, o outputs, passOn bool) (checkers.Verdi
 		}
 		test.Env = append(test.Environ(), variable+"="+absolute)
 	}
+	if o.grep != "" {
+		test.Env = append(test.Environ(), "SEEDBED_GREP="+o.grep)
+	}
 	_, stop := source.ShowProgress(a.ctx, a.newLog(), "building and running the test")
 	defer stop()
 	var output bytes.Buffer

@@ -11,7 +11,6 @@ import (
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/printer"
 	"seedbed.example/internal/search/triage"
 	"seedbed.example/internal/teach/maelstrom"
@@ -61,9 +60,9 @@ func (a *app) newRunObject(r *runner.Result, wall time.Duration, o outputs) runO
 		Events: r.Counts.Events, Messages: r.Counts.Messages, Operations: r.Operations,
 		SimulatedSeconds: r.Simulated.Seconds(), WallSeconds: wall.Seconds(), Plan: emptyNotNull(r.Plan),
 	}
-	if o.explain {
+	if o.explains() {
 		told := r.Listed()
-		object.Explanation = explain.Run(told, a.neighborsOf(told)...)
+		object.Explanation = explain.Mentioning(o.grep, told, a.neighborsOf(told)...)
 	}
 	return object
 }
@@ -94,22 +93,6 @@ func (a *app) recorded(r *runner.Result) *runner.Result {
 	return again
 }
 
-// recordedPlan is like recorded for the run of a pair that follows a plan.
-func (a *app) recordedPlan(r *runner.Result) *runner.Result {
-	planned := r.Planned()
-	scenario, err := runner.Find(a.scenarios, r.Scenario)
-	if err != nil || planned.Verdict != checkers.Violated || planned.World.Trace() != nil {
-		return planned
-	}
-	config := planned.Config
-	config.Record = true
-	again, err := executor.Repeat(a.ctx, scenario, config)
-	if err != nil || again.Hash != planned.Hash {
-		return planned
-	}
-	return again
-}
-
 // neighborsOf returns the neighbors of a recorded failure. Its explanation and its page share them.
 func (a *app) neighborsOf(r *runner.Result) []explain.Neighbor {
 	if a.explained.run == r {
@@ -126,35 +109,39 @@ func (a *app) neighborsOf(r *runner.Result) []explain.Neighbor {
 // printRun prints a run: first what failed and why, last the numbers.
 func (a *app) printRun(r *runner.Result, o outputs) {
 	a.printer().RunTitle(r)
-	if o.explain {
+	if o.explains() {
 		r = a.recorded(r)
-		a.printExplanation(r)
+		a.printExplanation(r, o.grep)
 		return
 	}
 	a.printWithoutStory(r)
 }
 
-// printWithoutStory prints the violations of a run and its faults. A list of steps has no plan to print, so these are of
-// the run from which it was made.
+// printWithoutStory prints the violations and the faults of the run that --explain tells.
 func (a *app) printWithoutStory(r *runner.Result) {
-	r = a.recordedPlan(r)
-	a.printer().Violations(r.Violations)
-	a.printer().Lead(r)
-	if r.Config.Steps != nil {
-		fmt.Fprintln(a.out, "\nThe faults of this run are among its steps, which --explain prints.")
+	r = a.recorded(r).Listed()
+	if r.Config.Steps == nil {
+		a.printer().Violations(r.Violations)
+		a.printer().Lead(r)
+		a.printFaults(r)
 		return
 	}
-	a.printFaults(r)
+	explanation := explain.Run(r, a.neighborsOf(r)...)
+	if explanation.Needs.Heading == "" {
+		explanation.Needs.Heading = "The faults of this run are among its steps, which --explain prints."
+	}
+	a.printer().Findings(r, explanation)
 }
 
-// printExplanation prints how a run happened, and the mistake planted in it.
-func (a *app) printExplanation(r *runner.Result) {
-	if maelstrom.Ran(r) {
+// printExplanation prints how a run happened, and the mistake planted in it. Unless grep is "", only the steps that
+// mention that text are printed.
+func (a *app) printExplanation(r *runner.Result, grep string) {
+	if maelstrom.Ran(r) && grep == "" {
 		a.printStory(r)
 		return
 	}
 	scenario, _ := runner.Find(a.scenarios, r.Scenario) // without it, only the mistake is left out
-	a.printer().Explanation(scenario, r, a.neighborsOf(r))
+	a.printer().Explanation(scenario, r, explain.Mentioning(grep, r, a.neighborsOf(r)...))
 }
 
 // printFaults prints the faults of a run that began before its violation.

@@ -60,7 +60,7 @@ may be another run.`,
 			}
 			a.printRun(result, outputs)
 			var lines []string
-			if result.Verdict == checkers.Violated && !outputs.explain {
+			if result.Verdict == checkers.Violated && !outputs.explains() {
 				lines = append(lines, fmt.Sprintf("Explain: %s --seed %d --explain", flags.line("run", args[0]), seed))
 			}
 			a.printer().Block(append(lines, outputs.lines()...))

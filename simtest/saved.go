@@ -206,6 +206,9 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 		if !request.Temporary {
 			reported = fileWith(run.Result, repro, file)
 		}
+		if reported != "" && reported != file {
+			summary += ". This report is about a shorter run, in " + reported
+		}
 		p.reportSaved(t, file, reported, run, summary)
 		return true, ""
 	case replay.Stale:

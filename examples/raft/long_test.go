@@ -16,7 +16,7 @@ func TestTheSeedOfAFailureRepeatsIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := explain(t.Context(), printer.Printer{Out: io.Discard}, found.Path, filepath.Join(dir, "page.html")); err != nil {
+	if err := tell(t.Context(), printer.Printer{Out: io.Discard}, found.Path, filepath.Join(dir, "page.html")); err != nil {
 		t.Error(err)
 	}
 	if err := repeat(t.Context(), io.Discard, found.Seed); err != nil {

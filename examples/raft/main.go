@@ -29,6 +29,7 @@ import (
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/atomicfile"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/terminal"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -91,7 +92,7 @@ func tour(ctx context.Context, output io.Writer) error {
 
 	fmt.Fprint(output, "\n== 3. The shrunk failure, step by step (3@1 is entry 3 of the log, from term 1)")
 	page := filepath.Join(dir, "failure.html")
-	if err := explain(ctx, p, found.Path, page); err != nil {
+	if err := tell(ctx, p, found.Path, page); err != nil {
 		return err
 	}
 
@@ -148,8 +149,8 @@ func findFailure(ctx context.Context, config runner.Config, dir string) (*triage
 	return found, found.SaveErr
 }
 
-// explain replays a repro file, prints the steps of its failure, and draws them on a page.
-func explain(ctx context.Context, p printer.Printer, file, page string) error {
+// tell replays a repro file, prints the steps of its failure, and draws them on a page.
+func tell(ctx context.Context, p printer.Printer, file, page string) error {
 	repro, err := store.OpenRepro(file)
 	if err != nil {
 		return err
@@ -170,7 +171,7 @@ func explain(ctx context.Context, p printer.Printer, file, page string) error {
 		return err
 	}
 
-	p.Explanation(nil, told, neighbors) // with its scenario, it would name the broken rule again
+	p.Explanation(nil, told, explain.Run(told, neighbors...)) // with its scenario, it would name the broken rule again
 	if !replay.SameTrace {
 		return fmt.Errorf("%s gave another run than the saved one", file)
 	}

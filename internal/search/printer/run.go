@@ -31,8 +31,19 @@ func (p Printer) Lead(r *runner.Result) {
 }
 
 // Explanation prints how a recorded run happened, and the mistake planted in it unless the scenario is nil.
-func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, neighbors []explain.Neighbor) {
-	explanation := explain.Run(r, neighbors...)
+func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, explanation *explain.Explanation) {
+	p.Findings(r, explanation)
+	fmt.Fprintf(p.Out, "\n%s\n%s", p.Paint.Bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
+	if scenario == nil {
+		return
+	}
+	if mistake, ok := scenario.Mistake(r.Config.Mistake); ok {
+		fmt.Fprintf(p.Out, "\nInjected bug: %s (%s)\n", mistake.Summary, mistake.Source)
+	}
+}
+
+// Findings prints what an explanation has before its steps: the violation, and the faults that it needs.
+func (p Printer) Findings(r *runner.Result, explanation *explain.Explanation) {
 	if explanation.Headline != "" {
 		checker, message, _ := strings.Cut(explanation.Headline, ": ")
 		p.Violations([]checkers.Violation{{Checker: checker, Message: message}})
@@ -40,13 +51,6 @@ func (p Printer) Explanation(scenario *runner.Scenario, r *runner.Result, neighb
 	p.Lead(r)
 	if explanation.Needs.Heading != "" {
 		fmt.Fprintf(p.Out, "\n%s\n", prose.Shorten(explanation.Needs.String()))
-	}
-	fmt.Fprintf(p.Out, "\n%s\n%s", p.Paint.Bold.Sprint("How it happened:"), prose.Shorten(explanation.Story()))
-	if scenario == nil {
-		return
-	}
-	if mistake, ok := scenario.Mistake(r.Config.Mistake); ok {
-		fmt.Fprintf(p.Out, "\nInjected bug: %s (%s)\n", mistake.Summary, mistake.Source)
 	}
 }
 

@@ -57,4 +57,4 @@ func (p *pct) Learn(o *executor.Outcome) {
 	}
 }
 
-func (p *pct) Figures() []Figure { return []Figure{{"steps of the first run", p.steps}} }
+func (p *pct) Figures() []Figure { return []Figure{{"messages and timers of the first run", p.steps}} }
