@@ -135,7 +135,7 @@ func TestAllPagesTogetherAreShort(t *testing.T) {
 }
 
 func TestChangelogHasDatesAndFixedHeadings(t *testing.T) {
-	order := []string{"Changed verdicts", "Upgrade steps", "Added", "Changed", "Fixed"}
+	order := []string{"Changed verdicts", "How to upgrade", "Added", "Changed", "Fixed"}
 	release := regexp.MustCompile(`^(Changelog|Unreleased|[0-9a-f]{7,8} \(\d{4}-\d\d-\d\d\))$`)
 	next := 0
 	for _, heading := range headingLine.FindAllStringSubmatch(prose(t, "CHANGELOG.md"), -1) {

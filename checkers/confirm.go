@@ -17,7 +17,7 @@ import (
 const confirmWork = 200_000
 
 // Porcupine is like [LinearizableInSteps], but a history holds only if Porcupine too finds an order of all its operations,
-// within the same number of steps. That is slower, and more often unknown.
+// within the same number of units of work. That is slower, and more often unknown.
 func Porcupine(ctx context.Context, h *history.History, model models.Model, steps int64) LinearizabilityResult {
 	result := LinearizableInSteps(ctx, h, model, steps)
 	if result.Verdict != Holds {
@@ -55,7 +55,7 @@ func (r LinearizabilityResult) confirmed(ctx context.Context, model models.Model
 	case porcupine.Illegal:
 		c.Confirmation = "Porcupine confirms this violation."
 	default:
-		c.Confirmation = "Porcupine has run out of steps before it could confirm this violation."
+		c.Confirmation = "Porcupine has used up its budget before it could confirm this violation."
 	}
 	r.Verdict, r.Counterexample = Violated, c
 	return r

@@ -57,10 +57,10 @@ func Linearizable(ctx context.Context, h *history.History, model models.Model, b
 	return checkWithin(ctx, unlimited(searching), h, model)
 }
 
-// LinearizableInSteps is like [Linearizable], but its budget is a number of steps of work, and
+// LinearizableInSteps is like [Linearizable], but its budget is a number of units of work, and
 // its search remembers at most about 400 MB of states. Unless ctx ends, the same history has the same result
-// on every computer. A step is about one call of the model's Step; it counts more if
-// values or the history are long. One core takes one to ten million steps in a second.
+// on every computer. A unit is about one call of the model's Step; it counts more if
+// values or the history are long. One core takes one to ten million units in a second.
 func LinearizableInSteps(
 	ctx context.Context, h *history.History, model models.Model, steps int64,
 ) LinearizabilityResult {

@@ -35,7 +35,7 @@ import (
 // There is at most one violation for each key. Siblings ignores keys with operations
 // other than read, write and delete. All written values of a key must differ: otherwise a
 // read that seems wrong has the kind "value written twice". For n
-// operations of c clients it takes about n·c² steps, if answers have few values.
+// operations of c clients its time is about n·c², if answers have few values.
 func Siblings(h *history.History, since time.Duration, lastWriterWins bool) []Violation {
 	needEvidence(h, "siblings")
 	var found []Violation

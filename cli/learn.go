@@ -130,17 +130,17 @@ func (a *app) startLesson(c *cobra.Command, l course.Lesson, dir string) error {
 	if err := l.Start(dir, self()); err != nil {
 		return err
 	}
-	step := exerciseStepObject{exerciseObject: newLessonObject(l, dir)}
-	a.printExerciseStep(step, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
+	help := exerciseHelpObject{exerciseObject: newLessonObject(l, dir)}
+	a.printExerciseHelp(help, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
 	return nil
 }
 
 func (a *app) solveLesson(_ *cobra.Command, l course.Lesson, dir string) error {
-	step := exerciseStepObject{exerciseObject: newLessonObject(l, dir), Solution: filepath.Join(dir, "solution")}
-	if err := l.Solve(step.Solution); err != nil {
+	help := exerciseHelpObject{exerciseObject: newLessonObject(l, dir), Solution: filepath.Join(dir, "solution")}
+	if err := l.Solve(help.Solution); err != nil {
 		return err
 	}
-	a.printExerciseStep(step, "A solution is in %s.\n", step.Solution)
+	a.printExerciseHelp(help, "A solution is in %s.\n", help.Solution)
 	return nil
 }
 
@@ -151,10 +151,10 @@ func (a *app) hintLesson(_ *cobra.Command, l course.Lesson, dir string) error {
 		given = len(text)
 	}
 	given = min(given+1, len(hints))
-	step := exerciseStepObject{
+	help := exerciseHelpObject{
 		exerciseObject: newLessonObject(l, dir), Hint: hints[given-1], HintNumber: given, Hints: len(hints),
 	}
-	a.printExerciseStep(step, "Hint %d of %d:\n\n%s\n", given, len(hints), hints[given-1])
+	a.printExerciseHelp(help, "Hint %d of %d:\n\n%s\n", given, len(hints), hints[given-1])
 	return os.WriteFile(file, bytes.Repeat([]byte("."), given), 0o666)
 }
 

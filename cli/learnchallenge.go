@@ -39,7 +39,7 @@ func (a *app) startChallenge(c course.Challenge, dir string) error {
 	if from != "" && !a.json() {
 		fmt.Fprintf(a.out, "Your code from %s is copied to %s.\n", from, dir)
 	}
-	step := exerciseStepObject{exerciseObject: newChallengeObject(c, dir), CopiedFrom: from}
-	a.printExerciseStep(step, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
+	help := exerciseHelpObject{exerciseObject: newChallengeObject(c, dir), CopiedFrom: from}
+	a.printExerciseHelp(help, "Read %s, then: %s learn check\n", filepath.Join(dir, "README.md"), self())
 	return nil
 }

@@ -44,8 +44,8 @@ type exerciseCheckObject struct {
 	Repro    string           `json:"repro,omitempty"`   // the file with the failing run
 }
 
-// exerciseStepObject is the result of "learn start", "learn hint" or "learn solution" as JSON.
-type exerciseStepObject struct {
+// exerciseHelpObject is the result of "learn start", "learn hint" or "learn solution" as JSON.
+type exerciseHelpObject struct {
 	exerciseObject
 	CopiedFrom string `json:"copiedFrom,omitempty"` // the directory of the stage with whose code a challenge starts
 	Hint       string `json:"hint,omitempty"`       // its text
@@ -71,8 +71,8 @@ func (a *app) printExerciseCheck(object exerciseCheckObject) {
 	a.print(object)
 }
 
-// printExerciseStep prints the object or the text, whichever the format asks for.
-func (a *app) printExerciseStep(object exerciseStepObject, format string, args ...any) {
+// printExerciseHelp prints the object or the text, whichever the format asks for.
+func (a *app) printExerciseHelp(object exerciseHelpObject, format string, args ...any) {
 	if a.json() {
 		a.print(object)
 	} else {

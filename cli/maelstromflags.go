@@ -46,7 +46,7 @@ func (f *maelstromFlags) define(flags *pflag.FlagSet) {
 	flags.StringVar(&f.models, "consistency-models", "strict-serializable",
 		"check transactions for `MODELS`, separated by commas")
 	flags.IntVar(&f.keys, "key-count", 10, "use `N` keys of transactions or logs at a time")
-	flags.IntVar(&f.txnLength, "max-txn-length", 4, "put up to `N` steps in a transaction")
+	flags.IntVar(&f.txnLength, "max-txn-length", 4, "put up to `N` micro-operations in a transaction")
 	flags.IntVar(&f.writesPerKey, "max-writes-per-key", 16, "replace such a key after `N` writes")
 	flags.BoolVar(&f.overlap, "overlap", false,
 		"let all clients send at once, and nodes read several messages at once, so that handlers overlap")

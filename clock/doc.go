@@ -9,6 +9,6 @@
 // All calculations use integers and are exact for the first hundred years of a
 // run.
 //
-// Clocks are corrected in one step; NTP may also do it gradually (RFC 5905,
+// Clocks are corrected at once; NTP may also do it gradually (RFC 5905,
 // section 12). There are no leap seconds and no time zones.
 package clock

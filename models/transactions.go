@@ -104,7 +104,7 @@ func validateTransaction(in history.Input, out history.Output, known bool) strin
 		}
 	}
 	if known && !answers(out.Value, in.Value) {
-		return fmt.Sprintf("the answer is [%s]: want the same steps, with the values read", out.Value)
+		return fmt.Sprintf("the answer is [%s]: want the same micro-operations, with the values read", out.Value)
 	}
 	return ""
 }

@@ -49,17 +49,17 @@ type Fixture struct {
 	Parameters map[string]string // values as in [Options.Parameters], or the parameters of a Scenario
 	Plan       string            // faults besides those of the script, such as of clocks and disks, in the JSON of a plan file
 
-	// Choices says how the random choices outside the steps of the script are made, such as those of [sim.Choose] and of
+	// Choices says how the random choices outside the calls of the script are made, such as those of [sim.Choose] and of
 	// Client.Rand. It is the text of a [choice.Mode]. The default is "calm 0".
 	Choices   string
 	Seed      uint64            // makes the choices if Choices is "seed"
 	Overrides []choice.Override // answers to single choices, which replace those of Choices
 
 	// KeepLimits confines the script to the runs that a search could make. A timer or a message that must not wait any longer
-	// is then handled, although the script has no step for it. A fault that the Setup rules out can't be taken.
+	// is then handled, although the script has no call for it. A fault that the Setup rules out can't be injected.
 	//
 	// If the run holds, and the script has called MayRefuse or is nil, Play then searches near it, as it does near a saved failure.
-	// It calls the script again for each of those runs, which may skip steps. So check with Script.Expect, and not with t.Error.
+	// It calls the script again for each of those runs, which may skip its calls. So check with Script.Expect, and not with t.Error.
 	KeepLimits bool
 }
 
@@ -121,7 +121,7 @@ func (f Fixture) play(t *testing.T, script func(*sim.Script), o Options) {
 		t.Error(err)
 	}
 	if refusal != "" {
-		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the step at "+readable(refusal))
+		p.note(t, "the script has ended early, as MayRefuse allows: the system has refused the call at "+readable(refusal))
 	}
 	judge.Played(result)
 	switch result.Verdict {

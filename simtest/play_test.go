@@ -272,7 +272,7 @@ func TestScriptFailsAtAStepThatCannotBeTaken(t *testing.T) {
 		{step: func(s *sim.Script) { s.Hold(sim.Selection{}) }, want: "no such message waits"},
 		{step: func(s *sim.Script) { held := s.Hold(notes); s.Deliver(held); s.Deliver(held) }, want: "the held note from a to b waits no longer"},
 		{step: func(s *sim.Script) { s.Hold(notes.Skip(2)); s.Deliver(notes.Skip(2)) }, want: "only the selection that Hold has returned"},
-		{step: func(s *sim.Script) { s.Among(a).Settle(); s.Deliver(notes) }, want: "an earlier step has lost one"},
+		{step: func(s *sim.Script) { s.Among(a).Settle(); s.Deliver(notes) }, want: "an earlier call has lost one"},
 		{step: func(s *sim.Script) { s.Crash(b); s.Among().Until("pigs fly", never) }, want: "no timer left; b is down"},
 		{step: func(s *sim.Script) { s.Crash(b); s.Deliver(notes) }, want: "can't be delivered, since b is down"},
 		{step: func(s *sim.Script) { s.Fire(b, "lat") }, want: `b has not set a timer "lat": it has set \[soon, late\]`},

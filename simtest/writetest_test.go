@@ -105,7 +105,7 @@ func TestFailuresAreWrittenAsTests(t *testing.T) {
 	if strings.Count(withBugs, "the script fails\n            linearizability: ") != 2 || !strings.Contains(withBugs, `"in \"order\"\n" does not hold`) {
 		t.Errorf("with the bugs:\n%s", withBugs)
 	}
-	if strings.Count(withFixes, "the run holds") != 3 || !regexp.MustCompile(`has refused the step at \w+_test.go:\d+: `).MatchString(withFixes) {
+	if strings.Count(withFixes, "the run holds") != 3 || !regexp.MustCompile(`has refused the call at \w+_test.go:\d+: `).MatchString(withFixes) {
 		t.Errorf("with the fixes:\n%s", withFixes)
 	}
 	if t.Failed() {

@@ -38,7 +38,7 @@
 //
 // Without an anomaly, a level may still not hold: the order of writes to registers is not visible. So package isolation then
 // searches for an order of all transactions that the level allows. If it finds one, the level holds. If there is none, it is violated, and if
-// the search takes too long, the level is unknown. The search is limited in steps, not in time, so each machine finds the same.
+// the search takes too long, the level is unknown. The search is limited in work, not in time, so each machine finds the same.
 //
 // Read atomic and causal consistency need no search. What a transaction sees follows from what it read, and the
 // order of writes from that. Their anomalies are the fractured read and the causality violation.

@@ -51,7 +51,7 @@ func mustJudge(h *history.History, o Options, all bool) *Result {
 // Options are the settings of [JudgeContext].
 type Options struct {
 	// Want is the level that the caller asks about. If it is ReadAtomic, CausalCerone or Causal, its check has
-	// no limit of steps. It also says what [Result.Strongest] chooses from. The levels from MonotonicAtomicView
+	// no limit on its work. It also says what [Result.Strongest] chooses from. The levels from MonotonicAtomicView
 	// to StrongReadCommitted may stay unknown unless it is one of them.
 	Want Level
 	// Initial returns the value that a key has before all transactions, such as 0 for a register or [1 2] for

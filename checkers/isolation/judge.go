@@ -68,7 +68,7 @@ func (d *database) whyUnknown(l Level) string {
 	case l == ParallelSnapshotIsolation || l == ConsistentView:
 		return "the reads do not show the order of all writes, on which that depends"
 	default:
-		return "the search for an order of the transactions ran out of steps"
+		return "the search for an order of the transactions has used up its budget"
 	}
 }
 

@@ -44,7 +44,7 @@ func Unsupported(name string) error {
 		why = "it depends on when the database started each transaction, which a history does not show. " +
 			"Check consistent-view, which is the rest of it"
 	case "monotonic snapshot read", "pl msr":
-		why = "it depends on when the database started each step, which a history does not show. " +
+		why = "it depends on when the database started each read and write, which a history does not show. " +
 			"Check read-committed, which it implies"
 	case "monotonic view", "pl 2l":
 		why = "there is no check for it. It lies between read-committed and consistent-view"

@@ -32,7 +32,7 @@ import (
 //   - "nonmonotonic send": a client gets an offset that is not above its last one.
 //   - "aborted read": a successful poll has a value whose send failed.
 //   - "precommitted read" and "unexpected": a poll has a value whose send is in the same transaction, or was not called.
-//   - "G1c": transactions have polled each other's records in a cycle, of which a step may also be that one was called
+//   - "G1c": transactions have polled each other's records in a cycle, of which an edge may also be that one was called
 //     after another had returned.
 //
 // Kafka does not isolate the sends of transactions, so cycles through the order of offsets, such as G0, are no

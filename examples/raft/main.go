@@ -3,7 +3,7 @@
 //
 //	go run ./examples/raft
 //
-// It exits with 0 if all of that has happened, and writes only to a temporary directory. These commands make its steps:
+// It exits with 0 if all of that has happened, and writes only to a temporary directory. These commands do the same:
 //
 //	go run ./cmd/seedbed hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --seeds 200
 //	go run ./cmd/seedbed hunt raft --nodes 3 --set tuning=fixed --set snapshot=50 --mistake raft.staleLeaderRead

@@ -15,14 +15,14 @@
 //   - [AtLeastOnce]: a producer sends a record again until it is stored. A consumer acts on the
 //     records, and then commits the offset.
 //   - [EffectivelyOnce]: in both places, the position in the input is stored together with the
-//     output, in one step. The broker stores a record with its sequence number, which is its
+//     output, atomically. The broker stores a record with its sequence number, which is its
 //     position in the [Source] of the producer, and recognizes it when it is sent again. It
 //     stores the results of a consumer with the new offset. Kafka does this with idempotent
 //     producers and transactions (KIP-98).
 //
 // That is the end-to-end argument (Saltzer, Reed and Clark, "End-to-end arguments in system
 // design", 1984): only the ends know which records are the same. If the effect of a record is
-// not data in the broker, but a mail, it can't be in the same step as the offset, and happens
+// not data in the broker, but a mail, it can't be stored atomically with the offset, and happens
 // at most or at least once. If it is data in a database, the consumer can store the ids of
 // processed records there: see the inbox of package [seedbed.example/protocols/outbox].
 //

@@ -47,7 +47,7 @@ type (
 		Generation uint64
 		Partition  int
 		Offset     int
-		Results    []string // to add to the partition in the same step; see [EffectivelyOnce]
+		Results    []string // to add to the partition in the same transaction; see [EffectivelyOnce]
 	}
 	// Committed is the answer to a [Commit].
 	Committed struct{}

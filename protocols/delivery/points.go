@@ -1,6 +1,6 @@
 package delivery
 
-// Points at which a simulation can crash or pause a server: between two steps that must be safe
+// Points at which a simulation can crash or pause a server: between two effects that must be safe
 // to separate.
 const (
 	logWritten = "log written, before its sync"

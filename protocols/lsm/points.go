@@ -1,6 +1,6 @@
 package lsm
 
-// Points at which a simulation can crash or pause the server: between two steps that must be
+// Points at which a simulation can crash or pause the server: between two effects that must be
 // safe to separate.
 const (
 	logWritten      = "log written, before its sync"

@@ -1,7 +1,7 @@
 // Package outbox implements a transactional outbox: services send messages that
 // take effect exactly once, over a broker that delivers them at least once.
 //
-// A service cannot update its database and send a message in one atomic step.
+// A service cannot update its database and send a message atomically.
 // So it stores the message in its own database, in the same transaction as the
 // update. A relay publishes stored messages until the broker has them
 // (Richardson, "Microservices Patterns", 2018, section 3.3; microservices.io,

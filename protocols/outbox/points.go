@@ -1,6 +1,6 @@
 package outbox
 
-// Points at which a simulation can crash or pause a server: between two steps
+// Points at which a simulation can crash or pause a server: between two effects
 // that must be safe to separate.
 const (
 	transactionWritten = "transaction written, before its sync"

@@ -1,6 +1,6 @@
 package partition
 
-// Points at which a simulation can crash or pause a server: between two steps that must be
+// Points at which a simulation can crash or pause a server: between two effects that must be
 // safe to separate.
 const (
 	mapChanged = "map saved, before the old owner knows"

@@ -1,6 +1,6 @@
 package paxos
 
-// Points at which a simulation can crash or pause a server: between two steps
+// Points at which a simulation can crash or pause a server: between two effects
 // that must be safe to separate.
 const (
 	recordsWritten = "records written, before their sync"

@@ -1,6 +1,6 @@
 package raft
 
-// Points at which a crash or a pause is interesting: between two steps that must
+// Points at which a crash or a pause is interesting: between two effects that must
 // be safe even if only the first one happens.
 const (
 	recordsWritten   = "records written, before their sync"

@@ -1,8 +1,8 @@
 // Package transaction implements transactions that read and append to lists in several shards. They are atomic, durable
 // and strict serializable.
 //
-// A client sends all steps of a transaction to a [Coordinator]. This executes them by two-phase commit (Gray, "Notes on Data Base
-// Operating Systems", 1978): each [Shard] with one of the lists executes its steps, makes them durable, and votes. If all have
+// A client sends all reads and appends of a transaction to a [Coordinator]. This executes them by two-phase commit (Gray, "Notes on Data Base
+// Operating Systems", 1978): each [Shard] with one of the lists executes its part, makes them durable, and votes. If all have
 // voted yes, the transaction is committed. The coordinator and the shards use presumed abort, which R* has
 // introduced (Mohan, Lindsay and Obermarck, "Transaction Management in the R* Distributed Database Management System", 1986):
 //
@@ -20,7 +20,7 @@
 //
 // # Limitations
 //
-// A transaction does not depend on what it reads, since the client sends all steps at once. So a shard executes them when it
+// A transaction does not depend on what it reads, since the client sends all its reads and appends at once. So a shard executes them when it
 // is asked to prepare, and R*'s optimization for shards that only read is not possible: their locks must last until all others
 // have theirs. The shards are fixed. The acceptors of Paxos Commit remember all
 // transactions.

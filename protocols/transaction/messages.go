@@ -52,7 +52,7 @@ const (
 
 // Messages between a coordinator and the participants of a transaction: the shards that it reads or changes.
 type (
-	// Prepare asks a shard to execute its steps of a transaction, and to vote.
+	// Prepare asks a shard to execute its part of a transaction, and to vote.
 	Prepare struct {
 		ID           ID
 		Snapshot     uint64

@@ -1,6 +1,6 @@
 package transaction
 
-// Points at which a simulation can crash or pause a server: between two steps that must be safe to separate.
+// Points at which a simulation can crash or pause a server: between two effects that must be safe to separate.
 const (
 	voteLogged     = "vote logged, before it is sent"
 	decisionLogged = "decision logged, before it is sent"

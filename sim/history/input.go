@@ -15,7 +15,7 @@ type Input struct {
 	Final bool
 
 	Key      string // the name of the object
-	Value    string // value to write, append, propose or enqueue; new value of a CAS; owner of a lock; steps of a Txn
+	Value    string // value to write, append, propose or enqueue; new value of a CAS; owner of a lock; micro-operations of a Txn
 	Old      string // value that a CAS expects
 	From, To string // accounts: a transfer moves money from From to To, a deposit adds it to To
 	Amount   int64  // amount to add, deposit or transfer
@@ -23,7 +23,7 @@ type Input struct {
 
 // An Output is the answer to an [Input].
 type Output struct {
-	Value   string // value that was read, decided or dequeued; fencing token; steps of a Txn with the values read
+	Value   string // value that was read, decided or dequeued; fencing token; micro-operations of a Txn with the values read
 	Found   bool   // for Read, Propose, Dequeue and Acquire: whether there was a value, or a token
 	Applied bool   // for CAS and Transfer: whether it changed anything
 }

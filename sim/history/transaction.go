@@ -7,7 +7,7 @@ import (
 	"seedbed.example/internal/base/prose"
 )
 
-// A Step is one read, write or append of a transaction.
+// A Step is a micro-operation of a transaction: one read, write or append. It is unrelated to the steps of a report.
 type Step struct {
 	F     Function // Read, Write or Append
 	Key   string   // the name of a register or a list
@@ -22,10 +22,10 @@ var stepNames = [...]string{Read: "r", Write: "w", Append: "append"}
 // comma before a space, or an element of a list a space or a bracket.
 func Transaction(steps ...Step) Input { return Input{F: Txn, Value: mustFormat(steps)} }
 
-// Answer returns the answer to a transaction: its steps, with the values read.
+// Answer returns the answer to a transaction: its micro-operations, with the values read.
 func Answer(steps ...Step) Output { return Output{Value: mustFormat(steps)} }
 
-// Steps returns the steps of a transaction, nil for other operations.
+// Steps returns the micro-operations of a transaction, nil for other operations.
 func (in Input) Steps() []Step {
 	if in.F != Txn {
 		return nil
@@ -33,7 +33,7 @@ func (in Input) Steps() []Step {
 	return mustParse(in.Value)
 }
 
-// Steps returns the steps of a transaction that was answered.
+// Steps returns the micro-operations of a transaction that was answered.
 func (out Output) Steps() []Step { return mustParse(out.Value) }
 
 func mustParse(text string) []Step {
@@ -122,7 +122,7 @@ func isElement(value string) bool {
 	return value != ""
 }
 
-// ParseSteps returns the steps of a transaction from the value of its [Input] or [Output]:
+// ParseSteps returns the micro-operations of a transaction from the value of its [Input] or [Output]:
 // "r x, w y 1, append z 2" reads x, writes 1 to y and appends 2 to z. In an answer, "r x 7" has
 // read 7, "r x [1 2]" a list, and "r x" nothing.
 func ParseSteps(text string) ([]Step, error) {
@@ -133,7 +133,7 @@ func ParseSteps(text string) ([]Step, error) {
 	for part := range strings.SplitSeq(text, ", ") {
 		s, ok := parseStep(part)
 		if !ok {
-			return nil, fmt.Errorf(`%s: want steps such as "r x", "w y 1" and "append z 2", separated by a comma and a space`, prose.Excerpt(part))
+			return nil, fmt.Errorf(`%s: want micro-operations such as "r x", "w y 1" and "append z 2", separated by a comma and a space`, prose.Excerpt(part))
 		}
 		steps = append(steps, s)
 	}

@@ -95,8 +95,8 @@
 // An operation that a lock refuses ends with the event "fail". If the answer has a
 // fencing token, an integer, it is the value and found is true.
 //
-// The value of a txn is its steps: "r x, w y 1, append z 2" reads the register x, writes 1 to
-// y and appends 2 to the list z. The answer has the same steps with the values read,
+// The value of a txn is its micro-operations: "r x, w y 1, append z 2" reads the register x, writes 1 to
+// y and appends 2 to the list z. The answer repeats them with the values read,
 // "r x 7, w y 1, append z 2"; "r x" if there was none. A list is read as "r z [1 2]". Names
 // have no spaces, values no comma before a space, and elements neither spaces nor brackets.
 // history.Transaction and history.Answer return such values.
@@ -147,7 +147,7 @@
 //	queues        :enqueue, :dequeue, :drain of a vector
 //	banks         :transfer {:from A, :to B, :amount N}, :read of {ACCOUNT BALANCE ...}
 //	unique IDs    :generate
-//	Kafka's logs  :send, :poll or :txn with steps [:send KEY VALUE] and [:poll];
+//	Kafka's logs  :send, :poll or :txn with [:send KEY VALUE] and [:poll];
 //	              :assign, :subscribe, :crash
 //
 // The model says whether an :add is of a counter or of a set. Without a model, the reads decide.
@@ -180,8 +180,8 @@
 //   - Operations have different values for :key, which only Porcupine's logs use.
 //   - The :index of an event without a time decreases.
 //   - A log has operations of another logger, or a line that looks like a damaged operation.
-//   - A :rebalance-log is malformed, or a Kafka operation's :info or :fail has malformed steps. A
-//     violation still counts.
+//   - A :rebalance-log is malformed, or a Kafka operation's :info or :fail has malformed micro-operations.
+//     A violation still counts.
 //
 // Porcupine's key-value logs (porcupine-kv) have the functions :get, :put and :append, and a :key.
 package historyfile

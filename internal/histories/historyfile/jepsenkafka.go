@@ -50,7 +50,7 @@ func (w *jepsenWorkload) logInput(in *history.Input, v *value) error {
 func (w *jepsenWorkload) sent(steps *value) (sent []history.Record, polls bool, err error) {
 	const want = "want [:send KEY VALUE], [:send KEY [OFFSET VALUE]] or [:poll]"
 	if steps.kind != sequenceValue || len(steps.items) == 0 {
-		return nil, false, fmt.Errorf(":value %s is no vector of steps: %s", steps.excerpt(), want)
+		return nil, false, fmt.Errorf(":value %s is no vector of micro-operations: %s", steps.excerpt(), want)
 	}
 	for i := range steps.items {
 		s := &steps.items[i]

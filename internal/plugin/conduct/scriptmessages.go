@@ -119,7 +119,7 @@ func (s *Script) require(m Selection) *input {
 	if slices.ContainsFunc(s.waiting(), func(in *input) bool { return in.held && fits(in) }) {
 		text += "; one is held, and only the selection that Hold has returned takes it"
 	} else if slices.ContainsFunc(s.lost, fits) {
-		text += "; an earlier step has lost one"
+		text += "; an earlier call has lost one"
 	}
 	s.cannot("no such message waits: %s", text)
 	return nil

@@ -12,7 +12,7 @@ import (
 // ClockStep steps the wall clock of a node forward or back for the rest of the run. Unlike a [ClockJump], it is not
 // undone when the faults end. Plans have it only with the profile "clockstep", or if [Shape.With] requests it.
 type ClockStep struct {
-	Node sim.NodeID `json:"node" doc:"the node whose wall clock is stepped"`
+	Node sim.NodeID `json:"node" doc:"the node whose wall clock jumps"`
 	By   Duration   `json:"by" doc:"how far, negative for back" range:"-87600h..87600h"`
 }
 
@@ -20,7 +20,7 @@ func (ClockStep) row() row {
 	return row{
 		id:        faultkind.ClockStep,
 		family:    Clocks,
-		summary:   "a wall clock is stepped by seconds or by up to a year, and stays so",
+		summary:   "a wall clock jumps by seconds or by up to a year, and stays so",
 		standsFor: "wrong time server, restored snapshot of a VM",
 		onRequest: true,
 		effects:   []faultkind.ID{faultkind.ClockJump},

@@ -169,7 +169,7 @@ func newProfiles() []Profile {
 		{ID: ProfileRestart, Summary: "stops, kills and crashes just after an answer to a client, and starts that take time; " +
 			"without machines, as crash",
 			generators: restartGenerators},
-		{ID: ProfileClockStep, Summary: "wall clocks are stepped by seconds or by up to a year, both ways, and stay so; " +
+		{ID: ProfileClockStep, Summary: "wall clocks jump by seconds or by up to a year, both ways, and stay so; " +
 			"crashes and graceful stops",
 			generators: append(requested(generatorsOf(ClockStep{})), generatorOf(Crash{}), stops)},
 		{ID: ProfileCloud, Summary: "servers restart with new addresses, and have no name while they are down; " +

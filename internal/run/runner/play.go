@@ -101,7 +101,7 @@ func (sc *scripts) endScript(refusal string) {
 	w.Notify()
 	if refusal != "" {
 		sc.refusal = refusal
-		watch.Examined(w).Omit("the end of the script, since the system has refused the step at " + refusal)
+		watch.Examined(w).Omit("the end of the script, since the system has refused the call at " + refusal)
 		return
 	}
 	if sc.clients == nil || sc.phases.over() {

@@ -46,7 +46,7 @@ func (j *judge) decide(result *Result) {
 }
 
 // outOfTime is the [Result.Reason] after a check that could not decide.
-const outOfTime = "the check could not decide: its steps are limited, and it decides more " +
+const outOfTime = "the check could not decide: its work is limited, and it decides more " +
 	"if there are fewer operations on one key, or if all written values differ"
 
 // check returns what the world and [Setup.Check] have found. There are violations if and only if the verdict is violated.

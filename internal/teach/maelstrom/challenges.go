@@ -66,8 +66,8 @@ func Challenges() []Challenge {
 		{"5c", "Efficient Kafka-style log", `Lower the messages per operation and the latency of your log as far as you ` +
 			`can, and keep it correct.`,
 			flags(kafka + "2"), 3, nil},
-		{"6a", "Transactions on one node", `A request "txn" has steps ["r", key, null] and ["w", key, value] in "txn". ` +
-			`Carry them out in order, and answer with "txn_ok" and the same steps, with the values read.`,
+		{"6a", "Transactions on one node", `A request "txn" has micro-operations ["r", key, null] and ["w", key, value] in "txn". ` +
+			`Carry them out in order, and answer with "txn_ok" and the same list, with the values read.`,
 			flags(txn + "--node-count 1 --consistency-models read-uncommitted"), 5, nil},
 		{"6b", "Totally available read uncommitted", `Replicate the writes, and answer even during a partition. The writes ` +
 			`of two transactions must be in the same order on all keys.`,

@@ -1,6 +1,6 @@
 package dynamo
 
-// Points at which a simulation can crash or pause a node: between two steps that must be
+// Points at which a simulation can crash or pause a node: between two effects that must be
 // safe to separate.
 const (
 	writeStored    = "write stored by its coordinator only"

@@ -1,6 +1,6 @@
 package quorum
 
-// Points at which a simulation can crash or pause a replica: between two steps
+// Points at which a simulation can crash or pause a replica: between two effects
 // that must be safe to separate.
 const (
 	versionWritten  = "version written, before its sync"

@@ -90,7 +90,7 @@ var RealFaults = []RealFault{
 	{faultkind.Duplicate, "duplicate messages", AnyServer},
 	{faultkind.Delay, "late messages", AnyServer},
 	{faultkind.ClockDrift, "clock drift", AnyServer},
-	{faultkind.ClockStep, "lasting steps of the wall clock", AnyServer},
+	{faultkind.ClockStep, "lasting jumps of the wall clock", AnyServer},
 	{faultkind.SyncFailure, "failing syncs", Disks},
 	{faultkind.WriteError, "failing writes", Disks},
 	{faultkind.DiskFull, "full disks", Disks},
