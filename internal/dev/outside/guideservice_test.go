@@ -135,7 +135,7 @@ func TestServiceKeepsItsVersions(t *testing.T) {
 
 func TestServiceGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/service.md")
-	code := only(t, p.code(), 9)
+	code := only(t, p.code(), 10)
 	start := code[0]
 	if lines := strings.Count(start, "\n"); lines > 20 {
 		t.Errorf("the first test has %d lines", lines)
@@ -150,13 +150,11 @@ func TestServiceGuide(t *testing.T) {
 		checkExcerpt(t, p, block, test)
 	}
 	checkExcerpt(t, p, code[7], read(t, clone()+"/sim/machinetest/replicas_test.go"))
+	checkExcerpt(t, p, code[8], read(t, clone()+"/integrations/programs/cometbft_test.go"))
 
 	// The reference continues with the same examples.
 	web := readPage(t, "docs/reference/web.md")
 	checkExcerpt(t, web, only(t, web.code(), 1)[0], examples)
-	programs := readCode(t, "docs/reference/programs.md")
-	checkExcerpt(t, programs, programs.blockWith(t, "certs.New"), test)
-	smokeTest := programs.blockWith(t, `"smoke test"`)
 
 	run(t, dir, `rm service_test.go; go mod edit -droprequire seedbed.example -dropreplace seedbed.example
 		go mod edit -droptool seedbed.example/cmd/simtest
@@ -170,7 +168,7 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, "rm -r start_test.go testdata", 0)
 
 	withDir := strings.NewReplacer("sim.Command{", `sim.Command{Dir: "..", `)
-	test, smokeTest = withDir.Replace(test), withDir.Replace(smokeTest)
+	test = withDir.Replace(test)
 	write(t, dir+"/service_test.go", test)
 	run(t, dir, takeScript(t, p, "go mod edit -replace *", "go mod tidy"), 0)
 	p.shows(t, "upgrade kv", failService(t, dir, p.take(t, "go tool simtest")))
@@ -186,6 +184,13 @@ func TestServiceGuide(t *testing.T) {
 	run(t, dir, p.bounded(t, "go tool simtest -coverpkg=*", "", few, why), 0, `coverage: [6-9]\d`)
 	run(t, dir, p.bounded(t, "SEEDBED_SABOTAGE=*", "", few, why), 0, "wipe .*: NOTICED", "down .*: NOTICED")
 
+	// A tool that a client repeats, as the reference of programs advises, gets through the faults.
+	const smokeTest = `w.Go("smoke test", func(p *sim.Process) {
+		for p.Exec(sim.Command{Dir: "..", Package: "./cmd/worker", Env: env, Files: files}) != nil {
+			p.Sleep(500 * time.Millisecond)
+		}
+	})
+`
 	const setup = "\t\treturn scenarios.Setup{"
 	replace(t, dir+"/service_test.go", setup, smokeTest+setup)
 	replace(t, dir+"/service_test.go", `"testing"`, `"testing"; "time"`)
@@ -193,5 +198,5 @@ func TestServiceGuide(t *testing.T) {
 
 	write(t, dir+"/service_test.go", test)
 	replace(t, service+"/cmd/server/database.go", "synchronous(FULL)", "synchronous(OFF)")
-	run(t, dir, "go tool simtest", 1, `kv\d crashes`)
+	run(t, dir, p.take(t, "SEEDBED_SHRINK_FOR=*")+" go tool simtest", 1, `kv\d crashes`)
 }

@@ -7,6 +7,20 @@ import (
 	"testing"
 )
 
+// storeTest is the test of examples/logstore, as a reader would write it for a module of their own.
+const storeTest = `
+func TestStore(t *testing.T) {
+	simtest.Run(t, 1000, func(w *sim.World) scenarios.Setup {
+		w.Machine("store", logstore.Main)
+		return scenarios.Setup{
+			Workload: scenarios.Workload{Store: connect},
+			Faults:   "crash",
+			Check:    scenarios.Linearizable(w, "register"),
+		}
+	})
+}
+`
+
 // fragments is a test with the short blocks of docs/reference/machines.md, which go in place of the comments.
 const fragments = `
 func TestFragments(t *testing.T) {
@@ -27,8 +41,8 @@ func get(url string) (string, error) { return send(http.MethodGet, "") }
 
 func TestMachines(t *testing.T) {
 	p := readPage(t, "docs/reference/machines.md")
-	code := only(t, p.code(), 5)
-	checkExcerpt(t, p, code[4], strings.ReplaceAll(read(t, clone()+"/sim/buggify/buggify.go"), "//", ""))
+	code := only(t, p.code(), 4)
+	checkExcerpt(t, p, code[3], strings.ReplaceAll(read(t, clone()+"/sim/buggify/buggify.go"), "//", ""))
 
 	// This replays the failure that TestREADME has saved, if that has run.
 	run(t, clone(), p.take(t, "cd examples/logstore")+"\n"+p.take(t, "go tool simtest"), 1, "log corrupt")
@@ -37,8 +51,8 @@ func TestMachines(t *testing.T) {
 
 	// The example is a library, and each hunt takes half a minute, so the module of the reader is only a program.
 	dir := emptyDirectory(t)
-	withCommand := "func withCommand(w *sim.World) {\n" + code[1] + "}\n"
-	ownStore(t, dir, code[0]+withCommand+strings.NewReplacer("// client", code[2], "// disk", code[3]).Replace(fragments))
+	withCommand := "func withCommand(w *sim.World) {\n" + code[0] + "}\n"
+	ownStore(t, dir, storeTest+withCommand+strings.NewReplacer("// client", code[1], "// disk", code[2]).Replace(fragments))
 	makeMain(t, dir)
 	run(t, dir, "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed; go mod tidy", 0)
 	p.run(t, dir, "go mod edit -tool *", 0)
