@@ -26,8 +26,9 @@ import (
 // steps. More seeds make it likelier that a smaller world is found to fail too.
 //
 // The repro files under testdata/seedbed run first. They have the label and the value of each draw, so they outlive new
-// draws and other ranges. For a value that a file lacks, as those of Run lack all, several are tried. So draw is called
-// many times for a file, and should do little besides drawing.
+// draws and other ranges. A replay makes rapid draw each saved value again, with up to 1,000 random tries for each. If a
+// value can't be drawn again, or the file comes from Run and so has no draws, the replay tries up to 40 other sets of values
+// and says so. So draw is called many times for a file, and should do little besides drawing.
 func RapidRun(t *testing.T, seeds Seeds, draw func(rt *rapid.T) World) {
 	t.Helper()
 	p := newProperty(t, nil)

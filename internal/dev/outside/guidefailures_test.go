@@ -22,6 +22,7 @@ func TestFailuresGuide(t *testing.T) {
 	}
 	p.run(t, dir, "go test", 1, "still fails", "No new seeds were run")
 	p.run(t, dir, "seedbed replay *", 1, "still fails")
+	p.run(t, dir, "SEEDBED_GREP=* go test", 1, `"1\.2" is in \d+ steps`)
 	p.run(t, dir, "go test -artifacts", 1, `Page: .*/_artifacts/.*\.html`)
 	p.run(t, dir, "SEEDBED_TRACE=* go test", 1)
 	run(t, dir, "cat trace.txt", 0, "(?i)sync")
@@ -35,15 +36,13 @@ func TestFailuresGuide(t *testing.T) {
 
 	// Delve stops where the server gets the first write of the report for the second time.
 	run(t, dir, installDelve, 0)
-	inDelve(t, dir, p.take(t, "SEEDBED_DEBUG=7 *"), "next\nprint in\n", 1, `Value: "1\.1"`)
+	debug := lineOf(t, report, "Debug")
+	inDelve(t, dir, strings.Replace(debug, "SEEDBED_DEBUG=11", "SEEDBED_DEBUG=7", 1), "next\nprint in\n", 1, `Value: "1\.1"`)
 	// The last step is that of a client of the workload, whose code is Seedbed's.
 	p.take(t, "SEEDBED_DEBUG=11 *")
-	inDelve(t, dir, lineOf(t, report, "Debug"), "", 1, "hardcoded-breakpoint")
+	inDelve(t, dir, debug, "", 1, "hardcoded-breakpoint")
 
-	p.run(t, dir, "go run seedbed.example/cmd/simtest", 1, "still fails")
-
-	// The register is no program. TestDebuggingAProgram and TestMachines run these commands.
-	p.take(t, "SEEDBED_DEBUG=api1 go tool simtest -run * -timeout 0")
+	// The register is no program. TestMachines runs this command.
 	p.take(t, "go tool simtest")
 
 	// The fix: each call of a client has an address of its own, so a second request from there is a duplicate.

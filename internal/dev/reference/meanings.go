@@ -52,6 +52,8 @@ var meanings = map[string]string{
 	"group.count":                   "the number of shrunk failures in the group",
 	"replay.otherFiles":             "the executables, scripts and libraries that have changed since the file was saved",
 	"group.outOfTime":               "a deadline ended the shrinking",
+	"run.explanation":               "with --explain or --grep",
+	"run.plan":                      "the faults of the run; in the replay of a list of steps, only those that are no steps",
 	"version.program":               "present for a command of your own",
 	"zoo entry.correctRuns":         "runs without the injected bug",
 	"explain explanation.last":      "the state at the end, of the nodes that the violation involves",
