@@ -22,7 +22,7 @@ func TestFailuresGuide(t *testing.T) {
 	}
 	p.run(t, dir, "go test", 1, "still fails", "No new seeds were run")
 	p.run(t, dir, "seedbed replay *", 1, "still fails")
-	p.run(t, dir, "SEEDBED_GREP=* go test", 1, `"1\.2" is in \d+ steps`)
+	p.run(t, dir, "SEEDBED_GREP=* go test", 1, `"1\.1" is in \d+ steps`)
 	p.run(t, dir, "go test -artifacts", 1, `Page: .*/_artifacts/.*\.html`)
 	p.run(t, dir, "SEEDBED_TRACE=* go test", 1)
 	run(t, dir, "cat trace.txt", 0, "(?i)sync")
