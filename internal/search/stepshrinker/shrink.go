@@ -76,6 +76,8 @@ func (s Shrink) From(ctx context.Context, failed *runner.Result) (*runner.Result
 		m.minimize()
 		config := m.configOf(m.best, nil)
 		config.EventLimit = failed.Config.EventLimit
+		// A list that has used up the whole budget is finished, since another shrink would end with the same one.
+		config.Steps.Unfinished = ctx.Err() != nil || s.Haste > 1 && m.left <= 0
 		result, err := executor.Repeat(ctx, s.Executor.Scenario, config)
 		if err == nil && s.Fails(result) {
 			return result, nil

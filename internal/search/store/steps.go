@@ -24,6 +24,8 @@ type ListedRun struct {
 
 	// Only says that there is no first run: the failure was never found with a plan, or no longer is.
 	Only bool `json:"only,omitempty"`
+
+	Unfinished bool `json:"unfinished,omitempty"` // see [steplist.List]
 }
 
 // listedRunOf describes a run that follows a list. For any other it returns nil.
@@ -32,7 +34,10 @@ func listedRunOf(r *runner.Result) *ListedRun {
 		return nil
 	}
 	list := r.Config.Steps
-	return &ListedRun{Plan: r.Plan, Without: list.Without, Punctual: list.Punctual, List: list.Steps, TraceHash: r.Hash}
+	return &ListedRun{
+		Plan: r.Plan, Without: list.Without, Punctual: list.Punctual, List: list.Steps, TraceHash: r.Hash,
+		Unfinished: list.Unfinished,
+	}
 }
 
 // addKinds gives the steps the kinds that their envelopes have had in the run of the list. L may be nil.
@@ -53,7 +58,7 @@ func (l *ListedRun) addKinds(r *runner.Result) {
 // ApplyTo returns the run, given the configuration of the first.
 func (l *ListedRun) ApplyTo(c runner.Config) runner.Config {
 	c.Plan = append(faults.Plan{}, l.Plan...) // a nil plan would be drawn
-	c.Steps = &steplist.List{Steps: l.List, Without: l.Without, Punctual: l.Punctual}
+	c.Steps = &steplist.List{Steps: l.List, Without: l.Without, Punctual: l.Punctual, Unfinished: l.Unfinished}
 	return c
 }
 

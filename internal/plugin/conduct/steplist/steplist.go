@@ -197,6 +197,10 @@ type List struct {
 	// Punctual has the nodes that are never paused, although others may be. Their timers fire whether the list has them or not.
 	Punctual []int `json:"punctual,omitempty"`
 
+	// Unfinished says that the shrinking of the list was cut short, so that another shrink may delete further steps. It does not
+	// change the run.
+	Unfinished bool `json:"-"`
+
 	// Known has the messages of another run, if the list is a change of that one's and this is not nil. Any other message
 	// is delivered at once. The list has no step for it, and would lose it although nobody has asked for that.
 	Known map[Sending]bool `json:"-"`
