@@ -268,7 +268,10 @@ func TestOnlyThingsFromBeforeACrashShowDurability(t *testing.T) {
 		if examined.Count(evidence.Outlived("crash")) != want {
 			t.Errorf("crash at %v: %s", at, examined.Summary())
 		}
-		contains(t, examined.Summary(), fmt.Sprintf(" %d after a restart", want))
+		countsThem := func(item evidence.Item) bool { return item.What == evidence.Kept && item.AfterRestart == want }
+		if !slices.ContainsFunc(examined.Items, countsThem) {
+			t.Errorf("crash at %v: %s, want %d things after a restart", at, examined.Summary(), want)
+		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/plugin/watch/evidence"
 )
 
@@ -16,6 +17,8 @@ type Counts struct {
 	Reached    []evidence.Reach `json:"reached"`    // the rarest first
 	NeverDrawn []string         `json:"neverDrawn"` // kinds of fault
 	Slow       []Outlier        `json:"slow"`
+
+	wentDown []string // the conditions that a machine stays up which were false in some run
 }
 
 // Counts returns those of the runs.
@@ -28,6 +31,12 @@ func (f *Facts) Counts() Counts {
 	slices.SortStableFunc(c.Reached, func(a, b evidence.Reach) int {
 		return cmp.Or(cmp.Compare(a.Runs, b.Runs), cmp.Compare(a.Times, b.Times))
 	})
+	for _, situation := range f.Covered.Situations {
+		_, isAboutMachine := evidence.MachineOf(situation.Name)
+		if isAboutMachine && situation.Held < situation.Asked {
+			c.wentDown = append(c.wentDown, redact.Text(situation.Name)) // as the name of its reach is
+		}
+	}
 	for _, fault := range evidence.RealFaults {
 		_, drawnByOtherRuns := f.Covered.Injected[string(fault.Kind)]
 		if slices.Contains(examined.Undrawn, string(fault.Kind)) && !drawnByOtherRuns {
@@ -39,8 +48,9 @@ func (f *Facts) Counts() Counts {
 
 // Lines returns the counts as a few paragraphs.
 func (c Counts) Lines() (lines []string) {
-	if len(c.Reached) > 0 {
-		lines = append(lines, c.reachedText())
+	reached := c.reachedText()
+	if reached != "" {
+		lines = append(lines, reached)
 	}
 	var never []string
 	for _, fault := range evidence.RealFaults {
@@ -57,34 +67,72 @@ func (c Counts) Lines() (lines []string) {
 	return lines
 }
 
-// reachedText gives each of the rarest a line, and the others one together.
+// reachedText gives a line to each thing that at most half of the runs have reached, since a test may cover it too thinly. It
+// only counts the others. It is "" if the test has named nothing.
 func (c Counts) reachedText() string {
-	const ownLines, mostOthers = 5, 20
-	text := "reached, rarest first:"
-	rarest := c.Reached[:min(len(c.Reached), ownLines)]
-	for _, r := range rarest {
-		text += fmt.Sprintf("\n  in %s of %s: %s", prose.Large(r.Runs), prose.LargeCount(c.Runs, "run"), reachText(r))
+	const mostLines = 20
+	var lines []string
+	var others []evidence.Reach
+	for _, r := range c.Reached {
+		_, isAboutMachine := machineOf(r)
+		switch {
+		case isAboutMachine && !slices.Contains(c.wentDown, r.Name): // the test has not named it, and there is nothing to say
+		case len(lines) < mostLines && (isAboutMachine || 2*r.Runs <= c.Runs):
+			lines = append(lines, fmt.Sprintf("in %s of %s: %s", prose.Large(r.Runs), prose.LargeCount(c.Runs, "run"), reachText(r)))
+		default:
+			others = append(others, r)
+		}
 	}
-	others := c.Reached[len(rarest):]
-	if len(others) == 0 {
-		return text
+
+	switch {
+	case len(lines) == 0 && len(others) == 0:
+		return ""
+	case len(lines) == 0:
+		return "reached " + c.inAtLeast(others[0].Runs) + ": " + sortsText(others, "")
+	case len(others) > 0:
+		lines = append(lines, c.inAtLeast(others[0].Runs)+": "+sortsText(others, "other "))
 	}
-	var counts []string
-	for _, r := range others[:min(len(others), mostOthers)] {
-		counts = append(counts, fmt.Sprintf("%q (%s)", r.Name, prose.LargeCount(r.Times, "time")))
+	return "reached, rarest first:\n  " + strings.Join(lines, "\n  ")
+}
+
+// inAtLeast says that some things were each reached by so many runs or more.
+func (c Counts) inAtLeast(runs uint64) string {
+	if runs == c.Runs {
+		return "in every run"
 	}
-	share := "each in " + prose.Large(others[0].Runs) + " or more runs"
-	if others[0].Runs == c.Runs {
-		share = "in every run"
+	return fmt.Sprintf("in %s or more of %s", prose.Large(runs), prose.LargeCount(c.Runs, "run"))
+}
+
+// sortsText counts things by their sorts, as in "3 other assertions, 1 other action". The adjective ends with a space, or is "".
+func sortsText(all []evidence.Reach, adjective string) string {
+	counts := make(map[string]uint64)
+	for _, r := range all {
+		noun := "assertion" // Sometimes is one too
+		if r.Sort == evidence.Action {
+			noun = "action"
+		}
+		counts[noun]++
 	}
-	text += fmt.Sprintf("\n  %s: %s", share, strings.Join(counts, ", "))
-	if len(others) > mostOthers {
-		text += fmt.Sprintf(" and %d more", len(others)-mostOthers)
+	var parts []string
+	for _, noun := range []string{"assertion", "action"} {
+		if counts[noun] > 0 {
+			parts = append(parts, prose.LargeCount(counts[noun], adjective+noun))
+		}
 	}
-	return text
+	return strings.Join(parts, ", ")
+}
+
+// machineOf returns the machine that a reach is about, if it is the condition that Seedbed adds for each.
+func machineOf(r evidence.Reach) (name string, ok bool) {
+	name, ok = evidence.MachineOf(r.Name)
+	return name, ok && r.Sort == evidence.Sometimes
 }
 
 func reachText(r evidence.Reach) string {
+	machine, isAboutMachine := machineOf(r)
+	if isAboutMachine {
+		return machine + " stayed up"
+	}
 	times := prose.LargeCount(r.Times, "time")
 	switch r.Sort {
 	case evidence.Sometimes:

@@ -177,6 +177,7 @@ func situationGap(situation string, runs uint64) gap {
 		runs >= CoverageRuns,
 	}
 	if machine, ok := evidence.MachineOf(situation); ok {
+		g.text = fmt.Sprintf("%s never stayed up in %s", machine, prose.Count(runs, "run"))
 		g.advice = fmt.Sprintf("If the program of %s keeps exiting, it may lack a peer that has ended: "+
 			"see its output in the trace of a seed. If that is intended, list it in Setup.MayExit", machine)
 	}

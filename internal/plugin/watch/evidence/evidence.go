@@ -179,12 +179,26 @@ func (i Item) String() string {
 	case i.Excused(), i.Ending() != "", i.What == DamagedWrites, i.What == CrashedCopies, i.What == FlippedCopies, i.IsTreatment(),
 		i.IsBudget(), i.countsVersions():
 		return text
-	case i.AfterFault == 0:
-		return text + " (none after a fault)"
 	default:
-		return fmt.Sprintf("%s (%s after a fault, %s after a restart)",
-			text, prose.Large(i.AfterFault), prose.Large(i.AfterRestart))
+		return text + " (" + i.shares() + ")"
 	}
+}
+
+// shares says how much of the item came after a fault and after a restart. It repeats no number.
+func (i Item) shares() string {
+	switch {
+	case i.AfterFault == 0:
+		return "none after a fault"
+	case i.AfterRestart == i.Count:
+		return "all after a restart"
+	case i.AfterRestart == i.AfterFault, i.AfterRestart > 0 && i.AfterFault == i.Count:
+		return prose.Large(i.AfterRestart) + " after a restart"
+	case i.AfterFault == i.Count:
+		return "all after a fault, none after a restart"
+	case i.AfterRestart == 0:
+		return prose.Large(i.AfterFault) + " after a fault, none after a restart"
+	}
+	return fmt.Sprintf("%s after a fault, %s after a restart", prose.Large(i.AfterFault), prose.Large(i.AfterRestart))
 }
 
 // Excused reports whether the item counts failures that were no violations, or another reservation.
