@@ -107,7 +107,7 @@ func commandsFor(r *runner.Result, file string) []string {
 	}
 	replay := self() + " replay " + quote(file)
 	lines := []string{"Replay:   " + replay, "Explain:  " + replay + " --explain", "Picture:  " + self() + " view " + quote(file)}
-	if r != nil && r.General() && !r.Inventory().Machines {
+	if r != nil && r.General() && testwriter.Check(r) == nil {
 		lines = append(lines, fmt.Sprintf("As a test: %s --test %s_%d_test.go", replay, r.Scenario, r.Config.Seed))
 	}
 	return lines

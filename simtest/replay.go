@@ -74,7 +74,7 @@ func (p *property) replayInWorld(t *testing.T, file string, repro *store.Repro) 
 	}
 	pending.note(file, "")
 	if p.settings.writeTest != "" {
-		p.writeTest(t, file, repro, result)
+		p.writeTest(t, file, result)
 		return
 	}
 	p.fileCommand = p.replayCommand(file)

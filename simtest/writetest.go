@@ -12,13 +12,12 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/testwriter"
 )
 
 // writeTestLine returns the line of a report that says how to write its run as a test, or "". File has that run.
 func (p *property) writeTestLine(r *runner.Result, file string) string {
-	if p.draw != nil || r.Inventory().Machines || invoked().container != nil || audience.IsLearner() {
+	if p.draw != nil || testwriter.Check(r) != nil || invoked().container != nil || audience.IsLearner() {
 		return ""
 	}
 	isPunctuation := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) }
@@ -28,7 +27,7 @@ func (p *property) writeTestLine(r *runner.Result, file string) string {
 }
 
 // writeTest writes the recorded run of a file as a Go test. The test may have several worlds, of which the file fits one.
-func (p *property) writeTest(t *testing.T, file string, repro *store.Repro, r *runner.Result) {
+func (p *property) writeTest(t *testing.T, file string, r *runner.Result) {
 	t.Helper()
 	path := p.settings.writeTest
 	if !filepath.IsAbs(path) {
@@ -43,11 +42,8 @@ func (p *property) writeTest(t *testing.T, file string, repro *store.Repro, r *r
 	if _, ok := writtenTests.Load(p.test); ok || r.Verdict != checkers.Violated {
 		return
 	}
-	if r.Config.Steps != nil && !repro.Listed.Only { // the writer falls back on the run with a plan
-		planned, err := p.runAlone(t, repro.Config())
-		if err == nil {
-			planned.Pair(r)
-		}
+	if err := testwriter.Check(r); err != nil { // before the runs that show the needed faults
+		p.fatal(t, fmt.Sprintf("%s: %s", writeTestVariable, readable(err.Error())))
 	}
 	test, err := testwriter.Write(t.Context(), testwriter.Request{
 		Scenario: p.scenario, Failure: r, Neighbors: p.withNeighbors(t, r).neighbors,

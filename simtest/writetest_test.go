@@ -93,6 +93,7 @@ func TestFailuresAreWrittenAsTests(t *testing.T) {
 		`// Needed fault: type receives a duplicate of Input from client \d\.\n\s+s\.Deliver`, `s\.Duplicate\(`,
 		`// Needed fault: type crashes.*\n\s+s\.CrashIn\(nodetype, `, `s\.Do\(client\d, history\.Input\{F: history\.Write`,
 		`s\.Begin\(client1, \d+\)`, `func\(m numbered\) bool \{ return m\.n == \d+ \}`, `sim_2\.Sent\[any\]\(.*\)\.Kind\("local"\)`,
+		`lateNoticeToObserver := s\.Hold\(.*\n\s+s\.Among\(echo, caller\)\.Until\("caller sends notice to observer", `,
 	} {
 		if !regexp.MustCompile(want).MatchString(written) {
 			t.Errorf("no test has %s", want)
@@ -105,7 +106,10 @@ func TestFailuresAreWrittenAsTests(t *testing.T) {
 	if strings.Count(withBugs, "the script fails\n            linearizability: ") != 2 || !strings.Contains(withBugs, `"in \"order\"\n" does not hold`) {
 		t.Errorf("with the bugs:\n%s", withBugs)
 	}
-	if strings.Count(withFixes, "the run holds") != 3 || !regexp.MustCompile(`has refused the call at \w+_test.go:\d+: `).MatchString(withFixes) {
+	if !regexp.MustCompile(`the script fails\n.*"a notice follows the final one" happened`).MatchString(withBugs) {
+		t.Errorf("the script with a condition does not fail:\n%s", withBugs)
+	}
+	if strings.Count(withFixes, "the run holds") != 4 || !regexp.MustCompile(`has refused the call at \w+_test.go:\d+: `).MatchString(withFixes) {
 		t.Errorf("with the fixes:\n%s", withFixes)
 	}
 	if t.Failed() {

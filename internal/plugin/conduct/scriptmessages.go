@@ -232,7 +232,7 @@ func (s *Script) Duplicate(m Selection) {
 }
 
 // Locate is for turning a list into a script. It returns the message of a step of the list, or nil, and when that can be handled at
-// the earliest. It also returns the older and the newer messages that wait.
+// the earliest. It also returns the older and the newer messages that wait and are not held.
 func (s *Script) Locate(step steplist.Step) (p *engine.Packet, earliest time.Duration, older, newer []*engine.Packet) {
 	b := s.c.backlog(engine.NodeID(step.Node))
 	target := b.message(&step)
@@ -240,6 +240,7 @@ func (s *Script) Locate(step steplist.Step) (p *engine.Packet, earliest time.Dur
 		switch {
 		case in == target:
 			p, earliest = &in.packet, max(in.earliest, b.actor.BusyUntil)
+		case in.held:
 		case p == nil:
 			older = append(older, &in.packet)
 		default:
@@ -247,6 +248,16 @@ func (s *Script) Locate(step steplist.Step) (p *engine.Packet, earliest time.Dur
 		}
 	}
 	return p, earliest, older, newer
+}
+
+// Selectable returns the messages that wait and are not held.
+func (s *Script) Selectable() (packets []*engine.Packet) {
+	for _, in := range s.waiting() {
+		if !in.held {
+			packets = append(packets, &in.packet)
+		}
+	}
+	return packets
 }
 
 // SetNextID gives the next step the ID that it has in such a list, by which later steps of the list know their messages.

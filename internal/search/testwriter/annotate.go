@@ -6,6 +6,7 @@ import (
 
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/plugin/conduct"
+	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -16,6 +17,7 @@ import (
 func (t *transcript) annotate(run *runner.Result) {
 	log, messages := conduct.Of(run.World), explain.MessagesOf(run)
 	events := run.World.Trace().Events
+	t.annotateStretches(log.Taken(), events[:log.ListEnd()])
 	end := log.ListEnd()
 	for _, step := range slices.Backward(log.Taken()) {
 		line, hasLine := t.lineOf[step.ID]
@@ -44,6 +46,38 @@ func (t *transcript) annotate(run *runner.Result) {
 		}
 		if len(parts) > 0 {
 			t.lines[line] += " // " + strings.Join(parts, "; ")
+		}
+	}
+}
+
+// annotateStretches says at the end of each call of Settle what that has led to: the last operation that has ended, or the
+// last role that a node has announced. The events end with the script.
+func (t *transcript) annotateStretches(taken []steplist.Taken, events []sim.TraceEvent) {
+	// firstEventFrom returns the index of the event with which the steps from an index on begin. A loss has no event of its own.
+	firstEventFrom := func(index int) int {
+		for _, step := range taken[index:] {
+			if step.Do != steplist.Drop {
+				return min(max(int(step.Event), 1)-1, len(events))
+			}
+		}
+		return len(events)
+	}
+	for _, played := range t.played {
+		if played.hasGoal { // which the call states
+			continue
+		}
+		first, end := firstEventFrom(played.start), firstEventFrom(played.end)
+		outcome := ""
+		for _, e := range events[first:max(first, end)] {
+			switch e.Kind {
+			case sim.ReturnEvent:
+				outcome = "the operation of " + t.nodeInWords(e.Node) + " ends"
+			case sim.RoleEvent:
+				outcome = t.nodeInWords(e.Node) + ": " + e.Detail
+			}
+		}
+		if outcome != "" {
+			t.lines[played.line] += " // " + brief(outcome)
 		}
 	}
 }

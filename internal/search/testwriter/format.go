@@ -24,17 +24,9 @@ import (
 
 // format returns the name of the test of a draft, and its file.
 func (w *writer) format(d *draft) (test string, source []byte, err error) {
-	n, script := newNames(w.pkg, w.ImportPath), "nil"
-	var unplaced []string // the needed faults that the script has no comment on
-	if d.transcript != nil {
-		n, script = d.transcript.names, d.transcript.function()
-		unplaced = slices.Concat(slices.Collect(maps.Values(d.transcript.remarks))...)
-		slices.Sort(unplaced)
-	} else if w.Failure.Config.Steps == nil { // otherwise they are those of another run
-		for _, needed := range w.explanation.Needs.Faults {
-			unplaced = append(unplaced, neededText(needed))
-		}
-	}
+	n, script := d.transcript.names, d.transcript.function()
+	unplaced := slices.Concat(slices.Collect(maps.Values(d.transcript.remarks))...) // the needed faults that the script has no comment on
+	slices.Sort(unplaced)
 	test = n.unique("Test " + strings.TrimSuffix(filepath.Base(w.Path), "_test.go"))
 
 	violation := d.result.Violations[0]
@@ -44,8 +36,8 @@ func (w *writer) format(d *draft) (test string, source []byte, err error) {
 	if w.Failure.HasPrelude() {
 		doc += "\n//\n// The run begins with the Setup.Script of its world."
 	}
-	if d.transcript == nil {
-		doc += "\n//\n// It has no script of its own, and follows a plan of faults."
+	if len(d.stretches) > 0 && len(w.outline.needs) > 0 {
+		doc += "\n//\n// The comments name the faults of the reported run. Among loses all messages between its nodes and the others."
 	}
 	for _, text := range unplaced {
 		doc += "\n//\n" + comment(text)
@@ -139,7 +131,7 @@ func (t *transcript) function() string {
 		}
 		fmt.Fprintf(&b, "%s := %s\n", strings.Join(variables, ", "), strings.Join(values, ", "))
 	}
-	b.WriteString("\n// A fix may prevent any step below. If the run holds, the test searches for the failure near these steps.\ns.MayRefuse()\n\n")
+	b.WriteString("\n// A fix may prevent any call below. If the run holds, the test searches for the failure near this script.\ns.MayRefuse()\n\n")
 	for rest := t.lines; len(rest) > 0; {
 		times := 1
 		for times < len(rest) && rest[times] == rest[0] {
@@ -189,7 +181,7 @@ func (n *names) importBlock() string {
 }
 
 // ofReport matches what refers to the steps and times of the report in the text of a needed fault. The script has others.
-var ofReport = regexp.MustCompile(`^(at|until|from \S+ to) \S+: |( until|, and restarts at| at) [\d.]+[µnm]?s\b| \(see (step|the marks) [^)]*\)$`)
+var ofReport = regexp.MustCompile(`^(at|until|from \S+ to) \S+: |(,? until|, and restarts at| at) [\d.]+[µnm]?s\b| \(see (step|the marks) [^)]*\)$`)
 
 func neededText(needed explain.Needed) string {
 	return "Needed fault: " + ofReport.ReplaceAllString(redact.Text(needed.Text), "") + "."

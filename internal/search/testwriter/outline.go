@@ -16,6 +16,9 @@ import (
 // An outline has what all drafts know about the list of steps of a failure.
 type outline struct {
 	steps      []steplist.Taken
+	indexOf    map[int]int               // the index of each step, by its ID
+	sends      map[int]bool              // the IDs of the steps that send a message which a later step delivers
+	mayLose    bool                      // the Setup allows the loss of messages
 	automatic  map[int]bool              // the IDs of the crashes that the plan or the test makes, and of the restarts after them
 	duplicated map[steplist.Sending]bool // the messages that are delivered twice
 	lost       map[int][]loss            // by the ID of the step after which they are dropped, or 0
@@ -43,7 +46,14 @@ func newOutline(failure *runner.Result, neighbors []explain.Neighbor, explanatio
 		lost: make(map[int][]loss), needs: make(map[place][]string), actions: failure.ActionsInSteps(),
 	}
 	dropped := make(map[steplist.Sending]bool)
-	for _, step := range o.steps {
+	free, _ := failure.Freedoms()
+	o.mayLose, o.indexOf = free.Loss, make(map[int]int)
+	o.sends = make(map[int]bool)
+	for i, step := range o.steps {
+		o.indexOf[step.ID] = i
+		if step.Do == steplist.Deliver {
+			o.sends[step.By] = true
+		}
 		o.automatic[step.ID] = step.Do.EndsNode() || step.Do == steplist.Restart
 		o.duplicated[step.Sending()] = step.Again
 		dropped[step.Sending()] = step.Do == steplist.Drop

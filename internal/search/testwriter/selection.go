@@ -13,14 +13,45 @@ import (
 
 // selectMessage returns a selection of the message of a step, its expression in Go, and when the message can be delivered. If no
 // such message waits, the selection finds none.
-func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text string, earliest time.Duration) {
+func (t *transcript) selectMessage(step steplist.Step) (_ sim.Selection, text string, earliest time.Duration) {
 	p, earliest, older, newer := t.inner().Locate(step)
 	if p == nil {
-		return m, "", 0
+		return sim.Selection{}, "", 0
 	}
+	held := t.held[p]
+	if held != nil {
+		return held.selection, t.variableOf(held), earliest
+	}
+
+	m := t.selectLike(p, p.To.Node(), older)
+	skip := countFitting(m.Selection, older)
+	switch {
+	case skip == 0:
+		return sim.Selection(m.Selection), m.text, earliest
+	case countFitting(m.Selection, newer) == 0:
+		return sim.Selection(m.Newest()), m.text + ".Newest()", earliest
+	}
+	return sim.Selection(m.Skip(skip)), m.text + fmt.Sprintf(".Skip(%d)", skip), earliest
+}
+
+// A writtenSelection is a selection with its expression in Go.
+type writtenSelection struct {
+	conduct.Selection
+	text      string
+	condition string // the part of the text that asks for the value of a field, such as "m.Term == 2", or ""
+}
+
+// selectLike selects the messages that have the sender and the kind of a packet, and a receiver, which is 0 for any. If the value of
+// a field tells the packet from all its rivals, the selection asks for that too.
+func (t *transcript) selectLike(p *engine.Packet, to sim.NodeID, rivals []*engine.Packet) writtenSelection {
 	typ := reflect.TypeOf(p.Message)
 	typeName, isNamed := t.typeName(typ)
-	ends := t.node(step.From) + ", " + t.node(step.Node)
+	ends := t.node(int(p.From.Node())) + ", "
+	if to == 0 {
+		ends += "0"
+	} else {
+		ends += t.node(int(to))
+	}
 
 	kind := p.Kind.Inner
 	_, hasOwnKind := p.Message.(sim.Kinded)
@@ -32,38 +63,32 @@ func (t *transcript) selectMessage(step steplist.Step) (m sim.Selection, text st
 	}
 	selectIf := func(condition func(sim.Message) bool) conduct.Selection {
 		matches := func(m sim.Message) bool { return (!isNamed || reflect.TypeOf(m) == typ) && condition(m) }
-		return conduct.Select(p.From, p.To, typ, typeName, matches).Kind(kind)
+		return conduct.Select(p.From, to, typ, typeName, matches).Kind(kind)
 	}
-	selection := selectIf(func(sim.Message) bool { return true })
-	text = fmt.Sprintf("%s.Sent[%s](%s)", t.use(simPath), typeName, ends)
+	m := writtenSelection{
+		Selection: selectIf(func(sim.Message) bool { return true }),
+		text:      fmt.Sprintf("%s.Sent[%s](%s)", t.use(simPath), typeName, ends),
+	}
 
 	// The value of a field tells a reader more than a position among the older messages does, and outlasts more changes.
-	if isNamed && countFitting(selection, older) > 0 {
+	if isNamed && countFitting(m.Selection, rivals) > 0 {
 		for _, field := range t.scalarFields(typ) {
 			valueOf := func(m sim.Message) reflect.Value {
 				return reflect.Indirect(reflect.ValueOf(m)).FieldByIndex(field.Index)
 			}
 			want := valueOf(p.Message)
 			narrower := selectIf(func(m sim.Message) bool { return valueOf(m).Equal(want) })
-			if countFitting(narrower, older) == 0 && isFitToPrint(p.Message, field, want) {
-				selection = narrower
-				text = fmt.Sprintf("%s.Sent(%s, func(m %s) bool { return %s })", t.use(simPath), ends, typeName, t.equals("m."+field.Name, want))
+			if countFitting(narrower, rivals) == 0 && isFitToPrint(p.Message, field, want) {
+				m.Selection, m.condition = narrower, t.equals("m."+field.Name, want)
+				m.text = fmt.Sprintf("%s.Sent(%s, func(m %s) bool { return %s })", t.use(simPath), ends, typeName, m.condition)
 				break
 			}
 		}
 	}
 	if kind != "" {
-		text += fmt.Sprintf(".Kind(%q)", kind)
+		m.text += fmt.Sprintf(".Kind(%q)", kind)
 	}
-	skip := countFitting(selection, older)
-	switch {
-	case skip == 0:
-	case countFitting(selection, newer) == 0:
-		selection, text = selection.Newest(), text+".Newest()"
-	default:
-		selection, text = selection.Skip(skip), text+fmt.Sprintf(".Skip(%d)", skip)
-	}
-	return sim.Selection(selection), text, earliest
+	return m
 }
 
 func countFitting(m conduct.Selection, packets []*engine.Packet) (n int) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/sim"
@@ -20,38 +21,75 @@ type transcript struct {
 	*names
 	script *sim.Script
 	has    func(detail) bool
-	lines  []string
-	lineOf map[int]int // the index of the line of each step, by its ID
 
-	remarks map[place][]string // those of the outline that have no line yet
+	lines    []string
+	calls    int         // how many of the lines are no comments
+	lineOf   map[int]int // the index of the line of each step, by its ID
+	hasEnded bool        // the script has come to its end without a violation
+
+	remarks map[place][]string     // those of the outline that have no line yet
+	packets map[int]*engine.Packet // a copy of the message of each delivery that has a line, by the index of its step
+
+	played []playedStretch
+	held   map[*engine.Packet]*heldMessage
 }
 
 func (w *writer) newTranscript(s *sim.Script, has func(detail) bool) *transcript {
 	return &transcript{
 		writer: w, outline: w.outline, names: newNames(w.pkg, w.ImportPath),
 		script: s, has: has, lineOf: make(map[int]int), remarks: maps.Clone(w.outline.needs),
+		packets: make(map[int]*engine.Packet), held: make(map[*engine.Packet]*heldMessage),
 	}
 }
 
 func (t *transcript) inner() *conduct.Script { return (*conduct.Script)(t.script) }
 
-func (t *transcript) note(format string, args ...any) {
+func (t *transcript) log() *conduct.Log { return conduct.Of(t.inner().World()) }
+
+// call notes the line of a call.
+func (t *transcript) call(format string, args ...any) {
 	t.lines = append(t.lines, fmt.Sprintf(format, args...))
+	t.calls++
 }
+
+// giveUp ends the run of a script that is of no use.
+func (t *transcript) giveUp() { t.script.Expect("the script leads to the failure", false) }
 
 func (t *transcript) node(id int) string { return t.variable(t.script.World().Name(sim.NodeID(id))) }
 
-func (t *transcript) play() {
-	t.script.MayRefuse()
+// play plays the list of steps, with stretches in place of some. Unlike the written test it does not call MayRefuse, so that a
+// refusal ends its run at once.
+func (t *transcript) play(stretches []stretch) {
 	t.dropLost(0)
-	for i, step := range t.steps {
+	for i := 0; i < len(t.steps); i++ {
+		if len(stretches) > 0 && stretches[0].start == i {
+			t.runStretch(stretches[0])
+			i, stretches = stretches[0].end-1, stretches[1:]
+			continue
+		}
 		t.remark(place{step: i})
-		if step.Within == "" && !t.automatic[step.ID] { // a crash within a step was announced before that
+		if t.needsCall(i) {
 			t.take(i)
 		}
 		t.remark(place{step: i, after: true})
-		t.dropLost(step.ID)
+		t.dropLost(t.steps[i].ID)
 	}
+	t.hasEnded = true
+}
+
+// needsCall reports whether the script has to ask for the step with an index.
+func (t *transcript) needsCall(i int) bool {
+	step := t.steps[i]
+	switch {
+	case step.Within != "", t.automatic[step.ID]: // a crash within a step was announced before that
+		return false
+	case step.Do == steplist.Timer && !t.sends[step.ID] && t.isFoldable(i):
+		// A list has each tick of a node that is punctual. In a script, the node either gets its ticks unasked or is late.
+		return t.has(detail{sort: "timer", index: i})
+	case len(t.played) > 0 && (step.Do == steplist.Deliver || step.Do == steplist.Drop):
+		return t.waits(step.Step) // a stretch may have delivered or lost the message
+	}
+	return true
 }
 
 // take takes the step with an index.
@@ -70,13 +108,17 @@ func (t *transcript) take(i int) {
 		if !t.waits(step.Step) { // the plan or the test will send it, between two steps
 			t.wait(i, 0)
 		}
+		p, _, _, _ := t.inner().Locate(step.Step)
+		if p != nil {
+			t.packets[i] = new(*p)
+		}
 		m, text, earliest := t.selectMessage(step.Step)
 		if !step.Again && t.duplicated[step.Sending()] {
-			t.note("s.Duplicate(%s)", text)
+			t.call("s.Duplicate(%s)", text)
 			s.Duplicate(m)
 		}
 		begin(earliest)
-		t.note("s.Deliver(%s)", text)
+		t.call("s.Deliver(%s)", text)
 		s.Deliver(m)
 	case steplist.Drop:
 		t.drop(step.Step)
@@ -87,7 +129,7 @@ func (t *transcript) take(i int) {
 		if hasSecret(name) { // the next timer of the node is mostly the same one
 			timer, name = nil, ""
 		}
-		t.note("s.Fire(%s, %s)", t.node(step.Node), t.timer(timer, name))
+		t.call("s.Fire(%s, %s)", t.node(step.Node), t.timer(timer, name))
 		s.Fire(node, name)
 	case steplist.Operation:
 		for n, operation := range t.operations[step.ID] {
@@ -98,11 +140,11 @@ func (t *transcript) take(i int) {
 		}
 	case steplist.Crash:
 		begin(0)
-		t.note("s.Crash(%s)", t.node(step.Node))
+		t.call("s.Crash(%s)", t.node(step.Node))
 		s.Crash(node)
 	case steplist.Kill:
 		begin(0)
-		t.note("s.Kill(%s)", t.node(step.Node))
+		t.call("s.Kill(%s)", t.node(step.Node))
 		s.Kill(node)
 	case steplist.Restart:
 		if s.World().HaltReason(node) == nil {
@@ -110,7 +152,7 @@ func (t *transcript) take(i int) {
 		} else {
 			begin(step.Time) // its supervisor decides when, so a wait could only miss the start
 		}
-		t.note("s.Restart(%s)", t.node(step.Node))
+		t.call("s.Restart(%s)", t.node(step.Node))
 		s.Restart(node)
 	}
 }
@@ -119,7 +161,7 @@ func (t *transcript) take(i int) {
 func (t *transcript) wait(i int, earliest time.Duration) {
 	now, due := t.script.World().Now(), t.steps[i].Time
 	if due > max(now, earliest) && t.has(detail{sort: "wait", index: i}) {
-		t.note("s.Wait(%s)", t.duration(due-now))
+		t.call("s.Wait(%s)", t.duration(due-now))
 		t.script.Wait(due - now)
 	}
 }
@@ -143,7 +185,7 @@ func (t *transcript) answer(i int) {
 			}
 		}
 		list := strings.ReplaceAll(strings.Trim(fmt.Sprint(values), "[]"), " ", ", ")
-		t.note("s.Answer(%q, %q, %s)", draw.Domain, draw.Subject, list)
+		t.call("s.Answer(%q, %q, %s)", draw.Domain, draw.Subject, list)
 		t.script.Answer(draw.Domain, draw.Subject, values...)
 	}
 }
@@ -159,7 +201,7 @@ func (t *transcript) interrupt(i int) {
 	}
 	t.remark(place{step: i})
 	t.answer(i)
-	t.note("s.%s(%s, %q, %d)", method, t.node(crash.Node), crash.Within, crash.N)
+	t.call("s.%s(%s, %q, %d)", method, t.node(crash.Node), crash.Within, crash.N)
 	call(sim.NodeID(crash.Node), string(crash.Within), crash.N)
 }
 
@@ -170,11 +212,11 @@ func (t *transcript) operate(step steplist.Step) {
 		if slices.ContainsFunc([]string{in.Key, in.Value, in.Old, in.From, in.To}, hasSecret) {
 			continue
 		}
-		t.note("s.Do(%s, %s)", t.node(step.Node), t.input(in))
+		t.call("s.Do(%s, %s)", t.node(step.Node), t.input(in))
 		t.script.Do(client, in)
 	}
 	if !ofStore {
-		t.note("s.Begin(%s, %d)", t.node(step.Node), step.N)
+		t.call("s.Begin(%s, %d)", t.node(step.Node), step.N)
 		t.script.Begin(client, step.N)
 	}
 }
@@ -196,17 +238,17 @@ func (t *transcript) waits(step steplist.Step) bool {
 
 func (t *transcript) drop(step steplist.Step) {
 	m, text, _ := t.selectMessage(step)
-	t.note("s.Drop(%s)", text)
+	t.call("s.Drop(%s)", text)
 	t.script.Drop(m)
 }
 
 // remark notes the comments of a place.
 func (t *transcript) remark(at place) {
 	if len(t.remarks[at]) > 0 {
-		t.note("")
+		t.lines = append(t.lines, "")
 	}
 	for _, text := range t.remarks[at] {
-		t.note("%s", comment(text))
+		t.lines = append(t.lines, comment(text))
 	}
 	delete(t.remarks, at)
 }
