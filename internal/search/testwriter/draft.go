@@ -70,6 +70,10 @@ func (w *writer) bestDraft() (*draft, error) {
 	best = w.shorten(best, func(d detail) bool { return d.sort != "timer" })
 	best = w.fold(best)
 	best = w.shorten(best, func(detail) bool { return true })
+	if best.transcript.calls == 0 && len(best.config.Plan)+len(best.config.Overrides) > 0 {
+		return nil, errors.New("no test is written: this failure needs only its plan of faults and its random choices, " +
+			"so its script would be empty. " + keepTheFile)
+	}
 
 	recorded := w.try(best.recipe, true)
 	if recorded == nil { // it was interrupted, or the code is not deterministic

@@ -10,6 +10,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/sim"
@@ -153,5 +154,42 @@ func TestNothingIsWrittenWithoutAFinishedListOfSteps(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) || source != "" {
 			t.Errorf("got %v, want %q and no file:\n%s", err, want, source)
 		}
+	}
+}
+
+func TestNothingIsWrittenIfTheScriptWouldBeEmpty(t *testing.T) {
+	s := runner.New("crash", func(w *sim.World) runner.Setup {
+		w.Serve("server", func(p *sim.Process) { p.Never("it starts late", w.Now() > 0) })
+		return runner.Setup{Faults: "crash"}
+	})
+	crash := faults.Entry{At: time.Second, For: time.Second, Fault: faults.Crash{Nodes: []sim.NodeID{1}}}
+	failure, err := s.Run(t.Context(), runner.Config{Plan: faults.Plan{crash}, Steps: new(steplist.List), Record: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(t.TempDir(), "new_test.go")
+	_, err = Write(t.Context(), Request{Scenario: s, Failure: failure, Path: path})
+	_, statErr := os.Stat(path)
+	if err == nil || !strings.Contains(err.Error(), "its script would be empty. Keep the repro file") || statErr == nil {
+		t.Errorf("got %v, want a refusal and no file", err)
+	}
+}
+
+func TestFaultInAStretchIsNotSaidToBeInTheScript(t *testing.T) {
+	r := rally{rounds: 10}
+	failure := r.failure(t)
+	w := &writer{Request: Request{Scenario: r.scenario(), Failure: failure, Path: "new_test.go"}, ctx: t.Context(), pkg: new(goPackage)}
+	w.pkg.name, w.outline = "scripts", newOutline(failure, nil, new(explain.Explanation))
+	last := len(w.outline.steps) - 1
+	w.outline.needs = map[place][]string{{step: last - 5}: {"b pauses."}, {step: last}: {"a letter is late."}}
+	best, err := w.bestDraft()
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, source, err := w.format(best)
+	doc, script, _ := strings.Cut(string(source), "func Test")
+	if err != nil || !strings.Contains(doc, "//\tb pauses.") || strings.Contains(script, "pauses") ||
+		!strings.Contains(script, "// Needed fault: a letter is late.") {
+		t.Errorf("got %v:\n%s", err, source)
 	}
 }

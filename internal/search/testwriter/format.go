@@ -36,11 +36,15 @@ func (w *writer) format(d *draft) (test string, source []byte, err error) {
 	if w.Failure.HasPrelude() {
 		doc += "\n//\n// The run begins with the Setup.Script of its world."
 	}
-	if len(d.stretches) > 0 && len(w.outline.needs) > 0 {
-		doc += "\n//\n// The comments name the faults of the reported run. Among loses all messages between its nodes and the others."
-	}
 	for _, text := range unplaced {
-		doc += "\n//\n" + comment(text)
+		doc += "\n//\n" + comment(neededFault+text)
+	}
+	if len(d.transcript.replaced) > 0 {
+		doc += "\n//\n" + comment("In place of the following faults of the reported run, nodes run by themselves. "+
+			"Among loses the messages between its nodes and the others.") + "\n//"
+	}
+	for _, text := range d.transcript.replaced {
+		doc += "\n" + commentWith("//\t", text)
 	}
 	preamble, world := w.world(n)
 	function := fmt.Sprintf("%s\nfunc %s(t *%s.T) {\n%s%s.Fixture{\n%s%s}.Play(t, %s)\n}\n",
@@ -132,7 +136,7 @@ func (t *transcript) function() string {
 		fmt.Fprintf(&b, "%s := %s\n", strings.Join(variables, ", "), strings.Join(values, ", "))
 	}
 	b.WriteString("\n// A fix may prevent any call below. If the run holds, the test searches for the failure near this script.\ns.MayRefuse()\n\n")
-	for rest := t.lines; len(rest) > 0; {
+	for rest := t.linesWithVariables(); len(rest) > 0; {
 		times := 1
 		for times < len(rest) && rest[times] == rest[0] {
 			times++
@@ -183,6 +187,9 @@ func (n *names) importBlock() string {
 // ofReport matches what refers to the steps and times of the report in the text of a needed fault. The script has others.
 var ofReport = regexp.MustCompile(`^(at|until|from \S+ to) \S+: |(,? until|, and restarts at| at) [\d.]+[µnm]?s\b| \(see (step|the marks) [^)]*\)$`)
 
+// neededFault begins the comment on such a fault.
+const neededFault = "Needed fault: "
+
 func neededText(needed explain.Needed) string {
-	return "Needed fault: " + ofReport.ReplaceAllString(redact.Text(needed.Text), "") + "."
+	return ofReport.ReplaceAllString(redact.Text(needed.Text), "") + "."
 }

@@ -18,7 +18,7 @@ type heldMessage struct {
 	selection sim.Selection
 	name      string // that its variable resembles
 	line      int    // the index of the call of Hold
-	variable  string // "" until the script uses it, since Go allows no unused variable
+	variable  string // "" until the script asks for it
 }
 
 // A playedStretch says which steps of the script's own run a line has taken.
@@ -30,9 +30,12 @@ type playedStretch struct {
 
 // runStretch lets the side of a stretch run by itself.
 func (t *transcript) runStretch(st stretch) {
+	// The stretch may replace a needed fault by the loss of other messages, or do without it. So its line gets no comment.
 	for i := st.start; i < st.end; i++ {
-		t.remark(place{step: i})
-		t.remark(place{step: i, after: true})
+		for _, at := range []place{{step: i}, {step: i, after: true}} {
+			t.replaced = append(t.replaced, t.remarks[at]...)
+			delete(t.remarks, at)
+		}
 	}
 	t.holdForLater(st)
 
@@ -111,9 +114,21 @@ func (t *transcript) holdForLater(st stretch) {
 func (t *transcript) variableOf(held *heldMessage) string {
 	if held.variable == "" {
 		held.variable = t.unique(held.name)
-		t.lines[held.line] = held.variable + " := " + t.lines[held.line]
 	}
 	return held.variable
+}
+
+// linesWithVariables returns the lines of the script, in which each call of Hold declares its variable if a line uses that. Go allows
+// no unused variable, and the violation may end the script before the delivery.
+func (t *transcript) linesWithVariables() []string {
+	lines := slices.Clone(t.lines)
+	for _, held := range t.held {
+		usesIt := func(line string) bool { return strings.Contains(line, "("+held.variable+")") }
+		if held.variable != "" && slices.ContainsFunc(t.lines[held.line:], usesIt) {
+			lines[held.line] = held.variable + " := " + lines[held.line]
+		}
+	}
+	return lines
 }
 
 // nodeInWords returns what the condition of a stretch calls a node.

@@ -30,8 +30,9 @@ type transcript struct {
 	remarks map[place][]string     // those of the outline that have no line yet
 	packets map[int]*engine.Packet // a copy of the message of each delivery that has a line, by the index of its step
 
-	played []playedStretch
-	held   map[*engine.Packet]*heldMessage
+	played   []playedStretch
+	replaced []string // the needed faults among the steps of those stretches
+	held     map[*engine.Packet]*heldMessage
 }
 
 func (w *writer) newTranscript(s *sim.Script, has func(detail) bool) *transcript {
@@ -248,7 +249,7 @@ func (t *transcript) remark(at place) {
 		t.lines = append(t.lines, "")
 	}
 	for _, text := range t.remarks[at] {
-		t.lines = append(t.lines, comment(text))
+		t.lines = append(t.lines, comment(neededFault+text))
 	}
 	delete(t.remarks, at)
 }
