@@ -35,7 +35,10 @@ func TestSummaryNamesOnlyWhatFewRunsHaveReached(t *testing.T) {
 	for want, reached := range map[string][]evidence.Reach{
 		"":                                  {alwaysUp},
 		"reached in every run: 1 assertion": {alwaysUp, rule},
-		"reached in 51 or more of 100 runs: 2 assertions, 1 action":  {rule, action, common},
+		"reached in 51 or more of 100 runs: 2 assertions, 1 action": {rule, action, common},
+		"reached, rarest first:\n  in 2 of 100 runs: the action \"restore\" was completed 3 times\n  in every run: 1 other assertion": {
+			rule, {Sort: evidence.Action, Name: "restore", Runs: 2, Times: 3},
+		},
 		"reached, rarest first:\n  in 97 of 100 runs: api stayed up": {alwaysUp, mostlyUp},
 		"reached, rarest first:\n  in 50 of 100 runs: Sometimes(\"a snapshot\") was true 70 times\n" +
 			"  in 51 or more of 100 runs: 2 other assertions": {rule, common, rare},
