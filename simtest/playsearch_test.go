@@ -139,6 +139,10 @@ var firstRevision = revision{checkAfter: 10 * time.Millisecond}
 func openVault(s *sim.Script) {
 	s.MayRefuse()
 	s.Fire(a, "tick")
+	dialCode(s)
+}
+
+func dialCode(s *sim.Script) {
 	for i, digit := range vaultCode {
 		if i == len(vaultCode)-1 {
 			s.Wait(15 * time.Millisecond)
@@ -195,6 +199,23 @@ func TestWrittenScriptOutlivesChangesOfTheCode(t *testing.T) {
 		r = guarded(t, Fixture{World: today.world, KeepLimits: true}, Options{}, openVault)
 		if r.Verdict != checkers.Holds {
 			t.Errorf("%s and a fix: got %v %v", name, r.Verdict, r.Violations)
+		}
+	}
+}
+
+func TestConditionOfAWrittenScriptOutlivesNewNames(t *testing.T) {
+	for selector, goal := range map[string]sim.Selection{"type": sim.Sent[keyed](a, b), "kind": sim.Sent[any](a, b).Kind("keyed")} {
+		script := func(s *sim.Script) {
+			s.MayRefuse()
+			s.Among(a).Until("the teller dials", func() bool { return s.Has(goal) })
+			dialCode(s)
+		}
+		for name, today := range map[string]revision{"a renamed message": {renamedMessage: true}, "an envelope": {enveloped: true}} {
+			today.checkAfter = firstRevision.checkAfter
+			r := guarded(t, Fixture{World: today.world, KeepLimits: true}, Options{}, script)
+			if r.Verdict != checkers.Violated || r.Violations[0].Kind != "the vault stays shut" {
+				t.Errorf("%s, selected by its %s: got %v %v", name, selector, r.Verdict, r.Violations)
+			}
 		}
 	}
 }

@@ -132,6 +132,24 @@ func (f *fitter) message(m Selection) *input {
 	return in
 }
 
+// hasStandIn reports whether a message waits that may be the selected one under a new name. Nodes that run until it is sent would
+// otherwise lose it. A script does not name the other messages of those nodes, so each guess takes only some names for the new one.
+func (f *fitter) hasStandIn(m Selection) bool {
+	if m.matches == nil { // it selects a held message, or none
+		return false
+	}
+	name := m.name()
+	return slices.ContainsFunc(f.script.waiting(), func(in *input) bool {
+		if in.held || !m.hasLinkOf(&in.packet) {
+			return false
+		}
+		label := f.label(in)
+		isNewName := f.Seed != 0 && !f.known[label] && f.Toss("awaited "+label)%2 == 0 // the first guesses have no seed
+		mayBeIt := isNewName || in.packet.Kind.Both().Is(name)
+		return mayBeIt && (m.matches(in.packet.Message) || m.matchesContentOf(in.packet.Message))
+	})
+}
+
 // standIn notes that a new name has taken the place of one of the script.
 func (f *fitter) standIn(today, old string) {
 	if !f.known[today] {

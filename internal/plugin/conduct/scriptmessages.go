@@ -156,7 +156,9 @@ func (s *Script) describeWaiting() string {
 }
 
 // Has is sim.Script.Has.
-func (s *Script) Has(m Selection) bool { return s.find(m) != nil }
+func (s *Script) Has(m Selection) bool {
+	return s.find(m) != nil || s.fitter != nil && s.fitter.hasStandIn(m)
+}
 
 // Hold is sim.Script.Hold.
 func (s *Script) Hold(m Selection) Selection {
