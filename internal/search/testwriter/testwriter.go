@@ -82,6 +82,9 @@ func Check(failure *runner.Result) error {
 		return errors.New("only a failure of nodes can be written as a test: keep the repro file of one with machines or programs")
 	case list == nil && failure.Unlisted() != "":
 		return fmt.Errorf("no test is written: this failure has no list of steps for a script, because %s. %s", failure.Unlisted(), keepTheFile)
+	case list == nil && failure.General(): // it may come from a seed, and have no file
+		return errors.New("no test is written: this failure has no list of steps for a script. " +
+			`Let "seedbed hunt" or "seedbed shrink" shrink it, and use the line "As a test" of that report`)
 	case list == nil:
 		return errors.New("no test is written: this failure has no list of steps for a script. " + shrinkTheFile +
 			`. If the report on that file has no line "As a test", no script can express the failure. ` + keepTheFile)
