@@ -191,5 +191,9 @@ var ofReport = regexp.MustCompile(`^(at|until|from \S+ to) \S+: |(,? until|, and
 const neededFault = "Needed fault: "
 
 func neededText(needed explain.Needed) string {
-	return ofReport.ReplaceAllString(redact.Text(needed.Text), "") + "."
+	var parts []string
+	for part := range strings.SplitSeq(redact.Text(needed.Text), ";\n") {
+		parts = append(parts, ofReport.ReplaceAllString(part, ""))
+	}
+	return strings.Join(parts, "; ") + "."
 }
