@@ -24,7 +24,8 @@ type input struct {
 
 	packet  engine.Packet // of which the conductor keeps a delivery to the end, so that its number stays valid
 	origin  *provenance
-	ordered bool // its link keeps the order of messages
+	sent    time.Duration // or when the list has begun, if that is later
+	ordered bool          // its link keeps the order of messages
 
 	handled bool // unlike origin, this tells apart the copies that a script has made
 	held    bool // a script has put it aside

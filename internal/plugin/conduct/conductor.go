@@ -31,6 +31,8 @@ type conductor struct {
 	firing   *engine.Timer   // whose event is let through
 	unknown  []*input        // the messages that [steplist.List.Known] lacks, and that have not been tried
 	tried    int             // how many of those have been
+
+	keeper *timekeeper // nil unless the list has a timetable
 }
 
 // Limits say what a setup allows a list of steps to do.
@@ -43,10 +45,16 @@ type Limits struct {
 // Play runs the world until the list has ended. Afterwards the world runs as usual.
 func (l *Log) Play(limits Limits) {
 	c := l.newConductor(limits)
+	if l.list.Timetable != nil {
+		c.keeper = newTimekeeper(c, l.list.Timetable)
+	}
 	c.begin()
-	if l.list.Guess != nil {
+	switch {
+	case c.keeper != nil:
+		c.keeper.play()
+	case l.list.Guess != nil:
 		newGuesser(c, l.list).play()
-	} else {
+	default:
 		c.play()
 	}
 	c.end()
@@ -90,6 +98,7 @@ func (c *conductor) end() {
 	if w.Trace() != nil {
 		c.noteLosses()
 		c.noteOverdue()
+		c.noteEnd()
 		l.endEvent = w.LastEvent()
 	}
 }
@@ -217,6 +226,10 @@ func (c *conductor) drop(b *backlog, s *steplist.Step, find func(*steplist.Step)
 // handle lets a node that is free handle an input now.
 func (c *conductor) handle(b *backlog, in *input) {
 	w := c.world
+	c.noteStall(b, false)
+	if c.keeper != nil {
+		c.keeper.begins(b, in)
+	}
 	latest := in.latest
 	b.take(in, c.free.Duplicate)
 	earlier := len(c.log.taken)

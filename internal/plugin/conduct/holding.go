@@ -28,7 +28,7 @@ func (c *conductor) backlog(id engine.NodeID) *backlog {
 func (c *conductor) holdAll() {
 	w := c.world
 	for _, a := range w.TakeArrivals() {
-		c.holdMessage(&input{packet: *w.Packet(a.Ref), origin: c.log.origins[a.Ref], earliest: a.At, latest: a.At})
+		c.holdMessage(&input{packet: *w.Packet(a.Ref), origin: c.log.origins[a.Ref], sent: w.Now(), earliest: a.At, latest: a.At})
 	}
 	w.Requeue(nil)
 }
@@ -37,7 +37,7 @@ func (c *conductor) holdAll() {
 func (c *conductor) holdSent(p *engine.Packet, now time.Duration) {
 	d := c.world.Delivery()
 	for i := range d.Copies {
-		in := &input{packet: *p, origin: c.log.origins[p.Ref], earliest: now + d.Delay[i]}
+		in := &input{packet: *p, origin: c.log.origins[p.Ref], sent: now, earliest: now + d.Delay[i]}
 		in.latest = c.latest(in, now, c.free)
 		in.latestCopy = c.latest(in, now, c.allowed)
 		c.holdMessage(in)
@@ -73,6 +73,12 @@ func (c *conductor) holdMessage(in *input) {
 	}
 	if w.Trace() != nil && !in.local() {
 		c.log.account.Deliveries[p.Sent] = c.deliveryOf(in)
+	}
+	if w.Trace() != nil {
+		c.log.timetable.Messages = append(c.log.timetable.Messages, c.messageOf(in))
+	}
+	if c.keeper != nil {
+		c.keeper.schedule(in)
 	}
 	known := c.log.list.Known
 	isNew := known != nil && !known[c.deliveryOf(in).Sending()]

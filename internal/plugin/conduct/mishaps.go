@@ -58,6 +58,7 @@ func (c *conductor) noteLosses() {
 			}
 			missed := in.optional || !b.actor.Up
 			if missed && !c.free.Loss { // its receiver was down, so the crash accounts for it
+				l.missed = append(l.missed, in.packet.Sent)
 				continue
 			}
 			delivery := c.deliveryOf(in)

@@ -17,6 +17,7 @@ func (c *conductor) crash(b *backlog, s *steplist.Step) {
 	if !hasEffect() || !c.await(b, time.Duration(s.At)) || !hasEffect() || !c.mayCrash(s) {
 		return
 	}
+	c.noteStall(b, true)
 	c.interrupt(s)
 	w.RunFor(0)
 }
@@ -35,11 +36,14 @@ func (c *conductor) interrupt(s *steplist.Step) {
 
 // interruption returns the crash that is to interrupt the step that begins, or nil.
 func (c *conductor) interruption() *steplist.Step {
-	if len(c.rest) < 2 {
-		return nil
+	var step, next *steplist.Step
+	switch {
+	case c.keeper != nil:
+		step, next = c.log.expected, c.keeper.interruptionOf(c.log.expected)
+	case len(c.rest) > 1:
+		step, next = &c.rest[0], &c.rest[1]
 	}
-	next := &c.rest[1]
-	if !next.Do.EndsNode() || next.Within == "" || next.Node != c.rest[0].Node || !c.mayCrash(next) {
+	if next == nil || !next.Do.EndsNode() || next.Within == "" || next.Node != step.Node || !c.mayCrash(next) {
 		return nil
 	}
 	return next

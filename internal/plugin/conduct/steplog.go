@@ -31,6 +31,9 @@ type Log struct {
 	admitted int    // the operations among so many steps of the list may begin
 	endEvent uint64 // see [Log.ListEnd]
 
+	timetable steplist.Timetable // of a recorded run, without its steps and the fates of its messages
+	missed    []uint64           // the sendings of the messages whose fate is [steplist.Missed]
+
 	byPlan []int // the IDs of the steps that the plan has taken: see [Log.takenByPlan]
 
 	expected *steplist.Step // of the list, which is about to be taken
@@ -266,8 +269,9 @@ func (l *Log) reach(phase steplist.Phase) {
 // takenByPlan returns the step of the list that an upgrade has just taken, or nil. An upgrade stays in the plan, and kills
 // and restarts its nodes at its own times. Later steps name that restart as the sender of their messages.
 func (l *Log) takenByPlan(s steplist.Step) *steplist.Step {
-	hasVersions := l.world.Translates()
-	if !hasVersions || l.conductor == nil || s.Do != steplist.Kill && s.Do != steplist.Restart {
+	// A timetable does not wait for a node that has halted, so the restart of that is taken in this way too.
+	mayBeTaken := l.world.Translates() || l.list.Timetable != nil
+	if !mayBeTaken || l.conductor == nil || s.Do != steplist.Kill && s.Do != steplist.Restart {
 		return nil
 	}
 	rest := l.conductor.rest

@@ -205,6 +205,9 @@ type List struct {
 	// is delivered at once. The list has no step for it, and would lose it although nobody has asked for that.
 	Known map[Sending]bool `json:"-"`
 
+	// Timetable, if it is not nil, decides on the messages and timers. Steps then has only the other steps.
+	Timetable *Timetable `json:"-"`
+
 	// Guess, if it is not nil, fits the list to code that may have changed.
 	Guess *Guess `json:"-"`
 
