@@ -11,11 +11,9 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
-	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/shrinker"
-	"seedbed.example/internal/search/triage"
 	"seedbed.example/sim"
 )
 
@@ -26,7 +24,7 @@ type edit struct {
 
 	Node  int    `json:"node"`  // that crashes, restarts, or whose next timer fires
 	Event uint64 `json:"event"` // the sending of the message, or that of the fault
-	Fault string `json:"fault"` // that is removed, as in [triage.Experiment]
+	Fault string `json:"fault"` // that is removed, as in [fault.Text]
 }
 
 // A deed is an edit in words, and what has come of it.
@@ -35,64 +33,68 @@ type deed struct {
 	Missed string `json:"missed,omitempty"` // why it has had no effect
 	Event  uint64 `json:"event,omitempty"`  // with which it begins in the changed run, if it is a step
 
-	Also []string `json:"also,omitempty"` // what has become of other faults, although nobody has asked for that
+	Also []consequence `json:"also,omitempty"`
 }
 
 // errOutdated is for an edit that no run of this code can have offered.
 var errOutdated = errors.New("the run has no such thing: the address is that of another file or of other code")
 
-// change returns the run that an edit makes of another.
-func (s *Session) change(ctx context.Context, r *runner.Result, e edit) (*variant, error) {
+// change returns the run that an edit makes of the last one.
+func (s *Session) change(ctx context.Context, e edit) (*variant, error) {
+	before := s.runs[len(s.runs)-1]
 	if e.Do == "remove" {
-		return s.remove(ctx, r, e)
+		return s.remove(ctx, before, e)
 	}
 	if e.Do == "list" {
-		return s.list(ctx, r)
+		return s.list(ctx, before.Result)
 	}
-	if r.Config.Steps == nil {
+	if before.Config.Steps == nil {
 		return nil, errors.New("the run has no list of steps, so only its faults can be removed")
 	}
-	l := newEditor(r)
+	l := newEditor(before)
 	text, err := l.apply(e)
 	if err != nil {
 		return nil, err
 	}
-	config := r.Config
-	config.Steps = config.Steps.With(keepDelays(r, l.steps, e))
-	changed, err := s.recordInTime(ctx, r, config, l.added.ID)
+	v, err := s.follow(ctx, before.Config, l.table)
 	if err != nil {
 		return nil, err
 	}
 
-	v := &variant{Result: changed, deed: deed{Text: text}}
-	taken := conduct.Of(changed.World).Taken()
+	taken := conduct.Of(v.World).Taken()
 	i := slices.IndexFunc(taken, func(t steplist.Taken) bool { return t.ID == l.added.ID })
-	if i >= 0 {
-		v.deed.Event = taken[i].Event
-		v.deed.Text += fmt.Sprint(" at ", taken[i].Time.Round(time.Microsecond))
-		v.deed.Also = s.sideEffects(ctx, r, changed, e)
-	} else {
-		v.Result, v.deed.Missed = r, whyMissed(l.added, changed)
+	if i < 0 {
+		missed := deed{Text: text, Missed: whyMissed(l.added, l.table, v.Result)}
+		return &variant{Result: before.Result, unreached: before.unreached, deed: missed}, nil
+	}
+	v.deed = deed{
+		Text: fmt.Sprint(text, " at ", moment(taken[i].Time)), Event: taken[i].Event,
+		Also: consequences(before.Result, v.Result, asked{message: e.Event, steps: l.table.Asked}),
 	}
 	return v, nil
 }
 
-func (s *Session) remove(ctx context.Context, r *runner.Result, e edit) (*variant, error) {
-	ofFaults, ofMessages := triage.Experiments(r)
-	all := slices.Concat(ofFaults, ofMessages)
-	i := slices.IndexFunc(all, func(x triage.Experiment) bool { return x.Event == e.Event && x.Without == e.Fault })
-	if i < 0 {
+// remove returns the run without one of the faults that the page has offered.
+func (s *Session) remove(ctx context.Context, before *variant, e edit) (v *variant, err error) {
+	removed, ok := findFault(s.faultsOf(ctx, len(s.runs)-1), e)
+	if !ok {
 		return nil, errOutdated
 	}
-	config := all[i].Config
-	if config.Steps != nil {
-		config.Steps = config.Steps.With(keepDelays(r, config.Steps.Steps, e))
+	config := configWithout(before.Result, removed.singles())
+	if config.Steps == nil {
+		v, err = s.followPlan(ctx, before.Result, config)
+	} else {
+		l := newEditor(before)
+		for _, f := range removed.singles() {
+			l.remove(f)
+		}
+		v, err = s.follow(ctx, config, l.table)
 	}
-	changed, err := s.recordInTime(ctx, r, config, 0)
 	if err != nil {
 		return nil, err
 	}
-	return &variant{Result: changed, deed: deed{Text: "without " + e.Fault, Also: s.sideEffects(ctx, r, changed, e)}}, nil
+	v.deed = deed{Text: "without " + e.Fault, Also: consequences(before.Result, v.Result, asked{removed: removed.singles()})}
+	return v, nil
 }
 
 // list returns another run that fails in the same way, and follows a short list of steps.
@@ -111,43 +113,49 @@ func (s *Session) list(ctx context.Context, r *runner.Result) (*variant, error) 
 	return &variant{Result: listed, deed: deed{Text: text}}, err
 }
 
-// recordChange makes a changed run. The messages that the run before it did not have arrive in time.
-func (s *Session) recordChange(ctx context.Context, before *runner.Result, config runner.Config) (*runner.Result, error) {
-	if config.Steps == nil {
-		return s.record(ctx, config)
-	}
-	config.Steps = config.Steps.With(config.Steps.Steps) // the run before may share the list
-	known := conduct.Of(before.World).Account().Sendings()
-	config.Steps.Known = known
-	changed, err := s.recordList(ctx, config, known)
+// follow makes the run of a timetable.
+func (s *Session) follow(ctx context.Context, config runner.Config, table *steplist.Timetable) (*variant, error) {
+	list := config.Steps
+	config.Steps = list.With(conduct.Scheduled(table))
+	config.Steps.Timetable = table
+	timed, err := s.record(ctx, config)
 	if err != nil {
 		return nil, err
 	}
-	// A file can't say that, but it can have the steps that follow. Those keep a node punctual too, until the next change pauses it.
-	config.Steps = config.Steps.With(newEditor(changed).steps)
-	config.Steps.Known, config.Steps.Punctual = nil, nil
-	return s.recordList(ctx, config, known)
+
+	// A file can't have a timetable, so the run that is shown, compared and saved is that of the steps which this one has taken.
+	taken := conduct.Of(timed.World).Taken()
+	steps := steplist.StepsOf(taken)
+	for i := 1; i < len(steps); i++ {
+		if taken[i].Time == taken[i-1].Time { // a list with fewer times fits changed code better
+			steps[i].At = 0
+		}
+	}
+	config.Steps = list.With(steps)
+	listed, err := s.record(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+	return &variant{Result: listed, unreached: unreachedOf(table.Steps, listed)}, nil
 }
 
-// recordList makes a run in which the known messages keep their own steps. A step whose message is no longer sent would take
-// another one of that type, and so undo a loss or a delay.
-func (s *Session) recordList(ctx context.Context, config runner.Config, known map[steplist.Sending]bool) (*runner.Result, error) {
-	for {
-		r, err := s.record(ctx, config)
-		if err != nil {
-			return nil, err
-		}
-		l := newEditor(r)
-		steps := slices.DeleteFunc(slices.Clone(config.Steps.Steps), func(step steplist.Step) bool {
-			taken, isTaken := l.takenAs(step)
-			own, got := step.Sending(), taken.Sending()
-			return isTaken && got != own && (known[own] || known[got])
-		})
-		if len(steps) == len(config.Steps.Steps) {
-			return r, nil
-		}
-		config.Steps = config.Steps.With(steps)
+// unreachedOf returns the crashes, restarts and operations among some steps that a run has not taken.
+func unreachedOf(steps []steplist.Step, r *runner.Result) (unreached []steplist.Step) {
+	times := make(map[int]time.Duration)
+	for _, t := range conduct.Of(r.World).Taken() {
+		times[t.ID] = t.Time
 	}
+	var last time.Duration // a step of a saved list may have no time of its own, and follow the one before it
+	for _, step := range steps {
+		at, isTaken := times[step.ID]
+		if isTaken {
+			last = at
+		} else if step.IsScheduled() {
+			step.At = max(step.At, steplist.Time(last))
+			unreached = append(unreached, step)
+		}
+	}
+	return unreached
 }
 
 func (s *Session) record(ctx context.Context, config runner.Config) (*runner.Result, error) {
@@ -155,8 +163,8 @@ func (s *Session) record(ctx context.Context, config runner.Config) (*runner.Res
 	return executor.Run(ctx, s.scenario, config)
 }
 
-// whyMissed says why a run has not taken a step.
-func whyMissed(step steplist.Step, r *runner.Result) string {
+// whyMissed says why the run of a timetable has not taken a step.
+func whyMissed(step steplist.Step, table *steplist.Timetable, r *runner.Result) string {
 	allowed, _ := r.Freedoms()
 	switch {
 	case step.Do == steplist.Drop && !allowed.Loss:
@@ -165,7 +173,7 @@ func whyMissed(step steplist.Step, r *runner.Result) string {
 		return "the test's Setup allows no duplicates"
 	case step.Do.EndsNode() && !allowed.Crash && !allowed.Kill:
 		return "the test's Setup allows no crashes"
-	case len(r.World.Violations()) > 0 && !hasReached(r, step):
+	case len(r.World.Violations()) > 0 && !hasReached(r, table, step):
 		return "the run has failed before it"
 	case step.Do.EndsNode():
 		return "it is down already, or the limits of the test's Setup forbid it"
@@ -175,10 +183,10 @@ func whyMissed(step steplist.Step, r *runner.Result) string {
 	return "that is impossible at that point"
 }
 
-// hasReached reports whether a run has come as far in its list as a step.
-func hasReached(r *runner.Result, step steplist.Step) bool {
+// hasReached reports whether a run has come as far in its timetable as a step.
+func hasReached(r *runner.Result, table *steplist.Timetable, step steplist.Step) bool {
 	end := conduct.Of(r.World).ListEnd()
-	events, list := r.World.Trace().Events, r.Config.Steps.Steps
+	events, list := r.World.Trace().Events, table.Steps
 	if !slices.ContainsFunc(events[:end], func(e sim.TraceEvent) bool { return e.Kind == sim.ViolationEvent }) {
 		return true
 	}
@@ -186,121 +194,4 @@ func hasReached(r *runner.Result, step steplist.Step) bool {
 	return slices.ContainsFunc(conduct.Of(r.World).Taken(), func(t steplist.Taken) bool {
 		return slices.ContainsFunc(later, func(s steplist.Step) bool { return s.ID == t.ID })
 	})
-}
-
-// An editor changes the list of a recorded run.
-type editor struct {
-	run   *runner.Result
-	taken []steplist.Taken
-	steps []steplist.Step
-	added steplist.Step // the first that the edit has inserted
-}
-
-func newEditor(r *runner.Result) *editor {
-	taken := conduct.Of(r.World).Taken()
-	return &editor{run: r, taken: taken, steps: steplist.Merge(r.Config.Steps.Steps, taken)}
-}
-
-// apply makes an edit, and returns it in words.
-func (l *editor) apply(e edit) (text string, err error) {
-	w := l.run.World
-	if e.Do == "deliver" || e.Do == "drop" {
-		return l.applyToMessage(e)
-	}
-	if e.Node < 1 || e.Node > len(w.Servers())+len(w.Clients()) {
-		return "", errOutdated
-	}
-	name, after := w.Name(sim.NodeID(e.Node)), l.stepOf(e.After)
-	crash, restart := steplist.Step{Do: steplist.Crash, Node: e.Node}, steplist.Step{Do: steplist.Restart, Node: e.Node}
-	allowed, _ := l.run.Freedoms()
-	if allowed.Kill && !allowed.Crash {
-		crash.Do = steplist.Kill
-	}
-	switch e.Do {
-	case "crash":
-		l.insert(after, crash)
-		return "crash " + name, nil
-	case "reboot":
-		l.insert(after, crash, restart)
-		return "crash and restart " + name, nil
-	case "restart":
-		l.insert(after, restart)
-		return "restart " + name, nil
-	case "timer":
-		l.insert(after, steplist.Step{Do: steplist.Timer, Node: e.Node})
-		return "fire the next timer of " + name, nil
-	}
-	return "", fmt.Errorf("do: %q: want list, remove, deliver, drop, crash, reboot, restart or timer", e.Do)
-}
-
-func (l *editor) applyToMessage(e edit) (text string, err error) {
-	w := l.run.World
-	delivery, ok := conduct.Of(w).Account().Deliveries[e.Event]
-	if !ok {
-		return "", errOutdated
-	}
-	what := fmt.Sprintf("%s from %s to %s", explain.MessagesOf(l.run).Kind(e.Event),
-		w.Name(sim.NodeID(delivery.From)), w.Name(sim.NodeID(delivery.Node)))
-
-	// These steps have delivered or dropped the message.
-	fates := slices.DeleteFunc(slices.Clone(l.taken), func(t steplist.Taken) bool {
-		return t.Do != steplist.Deliver && t.Do != steplist.Drop || w.Trace().Events[t.Event-1].Cause != e.Event
-	})
-	if e.Do == "drop" {
-		for _, t := range fates {
-			l.delete(t.ID)
-		}
-		delivery.Do = steplist.Drop
-		l.insert(delivery.By, delivery)
-		return "drop " + what, nil
-	}
-
-	after := l.stepOf(e.After)
-	if len(fates) > 0 && fates[0].Do == steplist.Deliver && fates[0].Event <= e.After {
-		delivery.Again = true
-		l.insert(after, delivery)
-		return "deliver " + what + " again", nil
-	}
-	if len(fates) > 0 {
-		// The step moves with its ID and its random numbers, so that what has followed from it still does.
-		delivery.ID, delivery.Draws = fates[0].ID, fates[0].Draws
-		if after == delivery.ID { // which is its drop
-			after = delivery.By
-		}
-		l.delete(delivery.ID)
-	}
-	l.insert(after, delivery)
-	return "deliver " + what, nil
-}
-
-// stepOf returns the ID of the last step that has begun by an event, or 0.
-func (l *editor) stepOf(event uint64) (id int) {
-	for _, t := range l.taken {
-		if t.Event <= event {
-			id = t.ID
-		}
-	}
-	return id
-}
-
-func (l *editor) delete(id int) {
-	l.steps = slices.DeleteFunc(l.steps, func(s steplist.Step) bool { return s.ID == id })
-}
-
-// insert adds steps after the one with an ID, or at the start. Those without an ID get a new one.
-func (l *editor) insert(after int, added ...steplist.Step) {
-	lastID := 0
-	for _, s := range l.steps {
-		lastID = max(lastID, s.ID, s.By)
-	}
-	for i := range added {
-		if added[i].ID == 0 {
-			added[i].ID = lastID + 1 + i
-		}
-	}
-	place := 1 + slices.IndexFunc(l.steps, func(s steplist.Step) bool { return s.ID == after })
-	if place < len(l.steps) && l.steps[place].Within != "" { // that crash belongs to the step before it
-		place++
-	}
-	l.steps, l.added = slices.Insert(l.steps, place, added...), added[0]
 }

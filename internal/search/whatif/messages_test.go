@@ -91,13 +91,14 @@ func timerOf(node int) steplist.Step { return steplist.Step{Do: steplist.Timer, 
 
 // Both votes are late because they follow the leader's timer, which either of them stops.
 func TestRemovingADelayKeepsTheOthers(t *testing.T) {
-	session, delays := newVote(t, timerOf(leader), voteOf(left, 0), voteOf(right, 0))
-	if len(delays) != 2 {
-		t.Fatalf("want two delays: %+v", delays)
+	session, offered := newVote(t, timerOf(leader), voteOf(left, 0), voteOf(right, 0))
+	delays := offered[0].Parts
+	if len(offered) != 1 || len(delays) != 2 {
+		t.Fatalf("want one fault of two delays: %+v", offered)
 	}
 	for i, delay := range delays {
 		a, _ := session.ask(request{Edits: []edit{{Do: "remove", Fault: delay.Text, Event: delay.Event}}})
-		if other := delays[1-i]; !slices.Equal(a.Faults, []fault{other}) || len(a.Deeds[0].Also) > 0 {
+		if other := delays[1-i]; len(a.Faults) != 1 || a.Faults[0].Text != other.Text || len(a.Deeds[0].Also) > 0 {
 			t.Errorf("without %+v, the faults are %+v, with %+v; want %+v", delay, a.Faults, a.Deeds, other)
 		}
 	}
@@ -107,7 +108,7 @@ func TestRemovingADelayKeepsTheOthers(t *testing.T) {
 func TestStepOfAMessageThatIsGoneTakesNoOther(t *testing.T) {
 	for do, also := range map[steplist.Action][]string{
 		steplist.Deliver: nil,
-		steplist.Drop:    {"the loss of vote to leader no longer happens"},
+		steplist.Drop:    {"vote from left to leader, sent at 1s, is no longer sent; before, it did not arrive"},
 	} {
 		second := voteOf(left, 2)
 		second.Do = do
@@ -120,8 +121,16 @@ func TestStepOfAMessageThatIsGoneTakesNoOther(t *testing.T) {
 		}
 		a, _ := session.ask(request{Edits: []edit{toLeft}})
 		taken := conduct.Of(session.runs[1].World).Taken()
-		if len(taken) != 2 || !slices.Equal(a.Deeds[0].Also, also) {
-			t.Errorf("%s: want only the vote of right and the ping, and %q; got %+v, and %+v", do, also, taken, a.Deeds)
+		hasVoted := slices.ContainsFunc(taken, func(t steplist.Taken) bool { return t.From == left })
+		if hasVoted || !slices.Equal(textsOf(a.Deeds[0].Also), also) {
+			t.Errorf("%s: want no vote of left, and %q; got %+v, and %+v", do, also, taken, a.Deeds)
 		}
 	}
+}
+
+func textsOf(all []consequence) (texts []string) {
+	for _, c := range all {
+		texts = append(texts, c.Text)
+	}
+	return texts
 }

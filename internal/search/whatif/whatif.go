@@ -16,7 +16,6 @@ import (
 	"seedbed.example/internal/base/redact"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
-	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/runpage"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -39,7 +38,11 @@ type variant struct {
 	*runner.Result
 	deed deed
 
-	causes []steplist.Sending // the messages whose mishaps its failure needs; nil until they are known
+	// unreached has the crashes, restarts and operations that an earlier run had, and that this one has prevented or has
+	// not reached. After a further change they may be possible again.
+	unreached []steplist.Step
+
+	faults []fault // that the page offers; nil until they are known
 }
 
 // New returns the session for a recorded run. PathOf returns the file in which a changed run is saved.
@@ -48,7 +51,11 @@ func New(s *runner.Scenario, r *runner.Result, pathOf func(*store.Repro) string)
 		return nil, errors.New("the run has machines, programs or a database, but only one of nodes can be changed: " +
 			"seedbed view shows it")
 	}
-	return &Session{scenario: s, pathOf: pathOf, runs: []*variant{{Result: r}}}, nil
+	saved := &variant{Result: r}
+	if r.Config.Steps != nil {
+		saved.unreached = unreachedOf(r.Config.Steps.Steps, r)
+	}
+	return &Session{scenario: s, pathOf: pathOf, runs: []*variant{saved}}, nil
 }
 
 // Open returns the session for the run that the report of a saved failure tells. Replayed is the result of its exact replay.
@@ -82,11 +89,6 @@ type answer struct {
 	Listed   bool     `json:"listed"`   // the run has a list of steps; otherwise only its faults can be changed
 }
 
-type fault struct {
-	Text  string `json:"text"`
-	Event uint64 `json:"event"`
-}
-
 // Answer answers a request in JSON, on one line.
 func (s *Session) Answer(ctx context.Context, text []byte) []byte {
 	a, err := s.answer(ctx, text)
@@ -115,16 +117,16 @@ func (s *Session) answer(ctx context.Context, text []byte) (*answer, error) {
 	if err := s.apply(ctx, r.Edits); err != nil {
 		return nil, err
 	}
-	last := s.runs[len(s.runs)-1]
-	run := last.Result
+	last := len(s.runs) - 1
+	run := s.runs[last].Result
 	neighbors := triage.Neighbors(ctx, s.scenario, run)
-	last.causes = causesOf(run, neighbors)
+	s.findFaults(ctx, last, neighbors)
 	data, err := runpage.Data(ctx, triage.Page(s.scenario, run, neighbors...))
 	if err != nil {
 		return nil, err
 	}
 
-	a := &answer{Page: data, Deeds: []deed{}, Faults: faultsOf(run, s.causes(ctx)), Messages: []uint64{}}
+	a := &answer{Page: data, Deeds: []deed{}, Faults: s.runs[last].faults, Messages: []uint64{}}
 	for _, v := range s.runs[1:] {
 		a.Deeds = append(a.Deeds, v.deed)
 	}
@@ -155,70 +157,13 @@ func (s *Session) apply(ctx context.Context, edits []edit) error {
 	}
 	s.edits, s.runs = s.edits[:same], s.runs[:same+1]
 	for i, e := range edits[same:] {
-		next, err := s.change(ctx, s.runs[len(s.runs)-1].Result, e)
+		next, err := s.change(ctx, e)
 		if err != nil {
 			return fmt.Errorf("change %d: %w", same+i+1, err)
 		}
 		s.edits, s.runs = append(s.edits, e), append(s.runs, next)
 	}
 	return nil
-}
-
-// causes returns the messages whose mishaps any of the runs needs to fail. A run that holds has none of its own, but the
-// user has removed only one of them.
-func (s *Session) causes(ctx context.Context) (all []steplist.Sending) {
-	for _, v := range s.runs {
-		if v.causes == nil {
-			v.causes = causesOf(v.Result, triage.Neighbors(ctx, s.scenario, v.Result))
-		}
-		all = append(all, v.causes...)
-	}
-	return all
-}
-
-func causesOf(r *runner.Result, neighbors []explain.Neighbor) []steplist.Sending {
-	causes := []steplist.Sending{}
-	_, ofMessages := triage.Experiments(r)
-	for i, e := range ofMessages {
-		if slices.ContainsFunc(neighbors, func(n explain.Neighbor) bool { return n.Event == e.Event && n.Without == e.Without }) {
-			causes = append(causes, conduct.Of(r.World).Account().Mishaps[i].Delivery.Sending())
-		}
-	}
-	return causes
-}
-
-// faultsOf returns the faults of a run that the page offers.
-func faultsOf(r *runner.Result, causes []steplist.Sending) []fault {
-	faults := []fault{}
-	ofFaults, _ := triage.Experiments(r)
-	for _, e := range ofFaults {
-		faults = append(faults, fault{e.Without, e.Event})
-	}
-	for _, f := range messageFaults(r, causes) {
-		faults = append(faults, f.fault)
-	}
-	return faults
-}
-
-type messageFault struct {
-	fault
-	mishap steplist.Mishap
-}
-
-// messageFaults returns the losses and delays of a run that are causes, and its duplicates and drops.
-func messageFaults(r *runner.Result, causes []steplist.Sending) (all []messageFault) {
-	_, ofMessages := triage.Experiments(r)
-	for i, e := range ofMessages {
-		m := conduct.Of(r.World).Account().Mishaps[i]
-		isCause := slices.Contains(causes, m.Delivery.Sending())
-		isStep := slices.ContainsFunc(conduct.Of(r.World).Taken(), func(t steplist.Taken) bool {
-			return t.ID == m.Delivery.ID && (t.Again || t.Do == steplist.Drop)
-		})
-		if isCause || isStep {
-			all = append(all, messageFault{fault{e.Without, e.Event}, m})
-		}
-	}
-	return all
 }
 
 // save writes a run to a repro file, with only the steps that it has taken.

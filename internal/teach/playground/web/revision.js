@@ -4,14 +4,16 @@
 /**
  * What package whatif reads and writes.
  * @typedef {{do: string, after?: number, node?: number, event?: number, fault?: string}} Edit
+ * @typedef {{label?: string, text: string, event: number, parts?: Fault[]}} Fault
+ * @typedef {{text: string, messages?: string[]}} Consequence
  *
  * @typedef {object} Answer
  * @property {string} [error]
  * @property {import('../../../report/page/web/run.js').Data} page
- * @property {{text: string, missed?: string, also?: string[], event?: number}[]} deeds
+ * @property {{text: string, missed?: string, also?: Consequence[], event?: number}[]} deeds
  * @property {string} [saved]
  * @property {string[]} [notTested]
- * @property {{text: string, event: number}[]} faults
+ * @property {Fault[]} faults
  * @property {number[]} messages
  * @property {boolean} listed
  */

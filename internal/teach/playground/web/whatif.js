@@ -9,6 +9,7 @@ import { newMenu } from './menu.js'
 import { Revision } from './revision.js'
 
 /** @typedef {import('./menu.js').Item} Item */
+/** @typedef {import('./revision.js').Fault} Fault */
 
 const status = html('output', { id: 'status', class: 'said' }, 'Running the saved steps…')
 const offers = html('div', { class: 'offers' }), room = html('div', { id: 'room', hidden: true })
@@ -94,34 +95,73 @@ const hint = html('span', { class: 'muted' })
 fill(viewer.slots.tools, html('div', { class: 'wait' }, hint, messages), menu)
 viewer.on('cursor', () => { hint.textContent = revision.obstacle || `Press a node or a message to act ${place()}.` })
 
-/** @param {import('./revision.js').Answer['faults'][number]} fault */
-function drawFault({ text, event }) {
-  return html('li', {},
-    html('button', { type: 'button', class: 'change', onclick: () => viewer.select(event) }, text),
+/** @type {Map<string | undefined, boolean>} whether the user wants to see the parts of a fault, by its label */
+const showsParts = new Map()
+
+/**
+ * @param {Fault} fault
+ * @param {{isPart?: boolean, toggle?: HTMLElement}} options
+ */
+function drawRow({ label, text, event }, { isPart, toggle }) {
+  return html('li', { class: isPart && 'part' },
+    html('button', { type: 'button', class: 'change', onclick: () => viewer.select(event) },
+      label && html('strong', {}, `${label} `), text),
+    toggle,
     html('button', {
       type: 'button', class: 'button square quiet', 'data-do': 'remove', title: 'Remove', 'aria-label': `Remove ${text}`,
       onclick: () => revision.add({ do: 'remove', fault: text, event }),
     }, icon('cross')))
 }
 
-/** @param {import('./revision.js').Answer['deeds'][number]} deed */
-const drawDeed = ({ text, missed, also }) => html('li', {}, html('span', { class: 'change' }, text,
-  missed && html('span', { class: 'said' }, ` → No effect: ${missed}`),
-  also && html('span', { class: 'said' }, ` → Also: ${also.join('; ')}`)))
+/**
+ * The row of a fault, and those of its parts. They are folded unless the fault is alone, since they would hide the others.
+ * @param {Fault} fault
+ * @param {boolean} isAlone
+ */
+function drawFault(fault, isAlone) {
+  if (!fault.parts) return [drawRow(fault, {})]
+  const parts = fault.parts.map(part => drawRow(part, { isPart: true }))
+  const toggle = html('button', { type: 'button', class: 'button quiet', 'data-do': 'parts' }, `${parts.length} parts`)
+  /** @param {boolean} isShown */
+  const show = isShown => {
+    toggle.setAttribute('aria-expanded', String(isShown))
+    for (const part of parts) part.hidden = !isShown
+  }
+  toggle.onclick = () => {
+    const isShown = toggle.getAttribute('aria-expanded') !== 'true'
+    showsParts.set(fault.label, isShown)
+    show(isShown)
+  }
+  show(showsParts.get(fault.label) ?? isAlone)
+  return [drawRow(fault, { toggle }), ...parts]
+}
 
-/** @type {(id: string, title: string, items: HTMLElement[]) => HTMLElement | false} */
-const drawList = (id, title, items) => items.length > 0 &&
-  html('details', { class: 'deeds', open: true }, html('summary', {}, `${title} (${items.length})`), html('ol', { id }, items))
+/** @param {import('./revision.js').Consequence} consequence */
+function drawConsequence({ text, messages }) {
+  if (!messages) return html('p', { class: 'said also' }, `Also: ${text}`)
+  return html('details', { class: 'said also' }, html('summary', {}, `Also: ${text}`), messages.map(line => html('p', {}, line)))
+}
+
+/** @param {import('./revision.js').Answer['deeds'][number]} deed */
+const drawDeed = ({ text, missed, also = [] }) => html('li', {}, html('div', { class: 'change' }, text,
+  missed && html('span', { class: 'said' }, ` → No effect: ${missed}`), also.map(drawConsequence)))
+
+/** @type {(id: string, title: string, items: HTMLElement[], count?: number) => HTMLElement | false} */
+const drawList = (id, title, items, count = items.length) => count > 0 &&
+  html('details', { class: 'deeds', open: true }, html('summary', {}, `${title} (${count})`), html('ol', { id, tabindex: 0 }, items))
 
 function drawChanges() {
   const { now, edits } = revision
   if (!now) return
   const isShown = viewer.run.data === now.page
   fill(viewer.slots.side, isShown && [
-    drawList('faults', 'Faults', now.faults.map(drawFault)), drawList('deeds', 'Your changes', now.deeds.map(drawDeed)),
+    drawList('faults', 'Faults', now.faults.flatMap(fault => drawFault(fault, now.faults.length === 1)), now.faults.length),
+    drawList('deeds', 'Your changes', now.deeds.map(drawDeed)),
     drawList('not-tested', 'Not tested', (now.notTested ?? []).map(text => html('li', {}, html('span', { class: 'change' }, text)))),
   ])
-  for (const list of viewer.slots.side.querySelectorAll('#deeds')) list.scrollTop = list.scrollHeight
+  // The last change comes into view with its first line, which its consequences follow.
+  const last = viewer.slots.side.querySelector('#deeds > li:last-child'), deeds = last?.parentElement
+  if (deeds) deeds.scrollTop = last.getBoundingClientRect().top - deeds.getBoundingClientRect().top
   const list = !now.listed && Boolean(now.page.violation) &&
     button('list', 'Shorten to a list of steps', () => revision.add({ do: 'list' }))
   fill(offers, list, edits.length > 0 && [
@@ -131,6 +171,7 @@ function drawChanges() {
   ])
 }
 
+viewer.slots.side.classList.add('revision')
 // The steps below follow the cursor, and would scroll these lists away if they were in their box.
 viewer.slots.side.closest('.panel')?.prepend(viewer.slots.side)
 viewer.on('run', () => {
