@@ -139,3 +139,62 @@ func lastWordOf(t *testing.T, report, label string) string {
 	}
 	return found[1]
 }
+
+// openDelayedPings serves a failure that needs the delays of 17 Pings from two nodes, on links that keep their order.
+func openDelayedPings(t *testing.T) playTab {
+	t.Helper()
+	text, err := os.ReadFile("testdata/delayed-pings.repro.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tab := withFile(t, string(text)).openWhatIf()
+	tab.do(Screens[0].Emulate(), Settle())
+	return tab
+}
+
+func TestWhatIfChangesOnlyTheMessageThatIsAsked(t *testing.T) {
+	tab := openDelayedPings(t)
+
+	// These are the times at which the messages that the page draws arrive before the saved run fails, by their sendings.
+	tab.value(`self.end = viewer.run.events.find(e => e.kind === 'violation').at`)
+	tab.value(`self.arrivals = () => new Map(viewer.run.messages.map(m => {
+		const sent = viewer.run.event(m.send)
+		const name = viewer.run.name(sent.node) + ' to ' + viewer.run.name(sent.peer) + ', sent at ' + sent.at / 1e6 + 'ms'
+		return [name, m.end && !m.lost && m.arrives < end ? m.arrives : 'never']
+	}))`)
+	tab.value(`self.saved = arrivals()`)
+	const changed = `[...arrivals()].filter(([name, at]) => saved.has(name) && saved.get(name) !== at).map(([name]) => name).join('; ')`
+
+	const second = "#faults li:nth-child(3)"
+	tab.shows(second, "the delay of Ping from node 2 to view service, sent at 20.4ms")
+	tab.press(second + " [data-do=remove]")
+	tab.shows("#deeds", "without the delay of Ping from node 2 to view service, sent at 20.4ms")
+	tab.screenshot("what-if-one-delay")
+	tab.holds("all('#faults .part').length === 16")
+	t.Log(tab.value(changed), tab.value("all('#deeds')[0].textContent"))
+
+	tab.press("#undo", "#faults li:nth-child(7) [data-do=remove]")
+	t.Log(tab.value(changed), tab.value("all('#deeds')[0].textContent"))
+	tab.press("#deeds summary")
+	tab.screenshot("what-if-consequences")
+	accessible(t, tab.ctx)
+}
+
+func TestWhatIfTellsFaultsApartAndRemovesOneAsAWhole(t *testing.T) {
+	tab := openDelayedPings(t)
+	const whole = "#faults li:first-child"
+	tab.shows(whole, "F1 the delay of 17 messages (Ping) from node 3 and node 2, sent from 20.3ms to 180.4ms")
+	tab.holds(`new Set(all('#faults .part').map(row => row.innerText)).size === 17`)
+	tab.holds(`all('#faults .part').every(row => /^F1 the delay of Ping from node \d to view service, sent at [\d.]+ms$/.test(row.innerText.trim()))`)
+	tab.screenshot("what-if-parts")
+	accessible(t, tab.ctx)
+
+	tab.press(whole + " [data-do=parts]")
+	tab.holds("all('#faults li').filter(row => row.offsetHeight).length === 1")
+
+	tab.press(whole + " [data-do=remove]")
+	tab.shows("header", "Holds")
+	tab.shows("#deeds", "without the delay of 17 messages")
+	tab.holds("!all('#faults li').length")
+	tab.screenshot("what-if-whole")
+}
