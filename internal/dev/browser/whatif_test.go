@@ -155,27 +155,27 @@ func openDelayedPings(t *testing.T) playTab {
 func TestWhatIfChangesOnlyTheMessageThatIsAsked(t *testing.T) {
 	tab := openDelayedPings(t)
 
-	// These are the times at which the messages that the page draws arrive before the saved run fails, by their sendings.
-	tab.value(`self.end = viewer.run.events.find(e => e.kind === 'violation').at`)
-	tab.value(`self.arrivals = () => new Map(viewer.run.messages.map(m => {
-		const sent = viewer.run.event(m.send)
-		const name = viewer.run.name(sent.node) + ' to ' + viewer.run.name(sent.peer) + ', sent at ' + sent.at / 1e6 + 'ms'
-		return [name, m.end && !m.lost && m.arrives < end ? m.arrives : 'never']
-	}))`)
+	// These are the times at which the messages of the page arrive before the last step of the saved run, by their sendings.
+	tab.value(`self.end = Math.max(...viewer.run.messages.filter(m => m.end && !m.lost).map(m => m.arrives))`)
+	tab.value(`self.arrivals = () => new Map(viewer.run.messages.map(m => [
+		m.name + ' from ' + viewer.run.name(m.from) + ' to ' + viewer.run.name(m.to) + ', sent at ' + m.sent / 1e6 + 'ms',
+		m.end && !m.lost && m.arrives < end ? m.arrives : 'never',
+	]))`)
 	tab.value(`self.saved = arrivals()`)
 	const changed = `[...arrivals()].filter(([name, at]) => saved.has(name) && saved.get(name) !== at).map(([name]) => name).join('; ')`
 
-	const second = "#faults li:nth-child(3)"
-	tab.shows(second, "the delay of Ping from node 2 to view service, sent at 20.4ms")
-	tab.press(second + " [data-do=remove]")
-	tab.shows("#deeds", "without the delay of Ping from node 2 to view service, sent at 20.4ms")
-	tab.screenshot("what-if-one-delay")
+	const second = "Ping from node 3 to view service, sent at 40.3ms"
+	tab.press("#faults li:nth-child(3) [data-do=remove]")
+	tab.shows("#deeds", "without the delay of "+second)
 	tab.holds("all('#faults .part').length === 16")
-	t.Log(tab.value(changed), tab.value("all('#deeds')[0].textContent"))
+	if got := tab.value(changed); got != second {
+		t.Errorf("these messages have another fate: %s; want only %s", got, second)
+	}
 
-	tab.press("#undo", "#faults li:nth-child(7) [data-do=remove]")
-	t.Log(tab.value(changed), tab.value("all('#deeds')[0].textContent"))
+	// Node 3 is now in the next view, so the nodes send other messages.
+	tab.shows("#deeds", "Also: 9 lost or late messages are no longer sent")
 	tab.press("#deeds summary")
+	tab.holds(`all('#deeds details p').filter(line => /^.+ from .+, sent at .+, is no longer sent/.test(line.innerText)).length === 9`)
 	tab.screenshot("what-if-consequences")
 	accessible(t, tab.ctx)
 }
@@ -183,7 +183,7 @@ func TestWhatIfChangesOnlyTheMessageThatIsAsked(t *testing.T) {
 func TestWhatIfTellsFaultsApartAndRemovesOneAsAWhole(t *testing.T) {
 	tab := openDelayedPings(t)
 	const whole = "#faults li:first-child"
-	tab.shows(whole, "F1 the delay of 17 messages (Ping) from node 3 and node 2, sent from 20.3ms to 180.4ms")
+	tab.shows(whole, "F1 the delay of 17 messages (Ping) from node 2 and node 3, sent from 20.4ms to 180.4ms")
 	tab.holds(`new Set(all('#faults .part').map(row => row.innerText)).size === 17`)
 	tab.holds(`all('#faults .part').every(row => /^F1 the delay of Ping from node \d to view service, sent at [\d.]+ms$/.test(row.innerText.trim()))`)
 	tab.screenshot("what-if-parts")

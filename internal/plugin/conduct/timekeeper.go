@@ -20,6 +20,7 @@ type timekeeper struct {
 	earlier *earlierRun
 	stalls  []steplist.Stall // of the table, except those from which a message has woken their nodes
 	agenda  []*appointment   // for the messages that have been sent, in that order
+	lost    []*input         // the messages whose fate that is, and that have no step
 }
 
 // An appointment says when a message or a timer is handled, if its node is free then.
@@ -86,7 +87,9 @@ func (k *timekeeper) schedule(in *input) {
 
 	onItsWay := in.sent + k.table.End - m.Sent // if it takes as long as it had when the list ended
 	switch {
-	case m.Fate == steplist.Lost, m.Fate == steplist.Missed && m.Sent == in.sent:
+	case m.Fate == steplist.Lost:
+		k.lost = append(k.lost, in)
+	case m.Fate == steplist.Missed && m.Sent == in.sent:
 	case m.Fate == steplist.Late:
 		add(atEnd, nil)
 	case !in.local() && onItsWay <= in.earliest+k.slowest(&in.packet):
@@ -103,6 +106,7 @@ func (k *timekeeper) play() {
 		all, hasSteps := k.appointments()
 		next := k.first(all)
 		if next == nil || next.at > k.until || !hasSteps && k.mayEnd(next) {
+			k.dropLost()
 			return
 		}
 		switch {
@@ -254,6 +258,19 @@ func (k *timekeeper) mayEnd(next *appointment) bool {
 	return next.at > k.table.End || k.timeOfLastStep() >= k.table.End
 }
 
+// dropLost adds a step for each lost message that is not due by the last step. The end of a list would let it arrive.
+func (k *timekeeper) dropLost() {
+	end := k.timeOfLastStep()
+	for _, in := range k.lost {
+		if in.earliest > end && !in.closed && !in.handled {
+			b := k.backlogOf(in)
+			k.log.lastID++
+			step := steplist.Step{ID: k.log.lastID, Do: steplist.Drop, Node: int(b.actor.ID())}
+			k.drop(b, &step, func(*steplist.Step) *input { return in })
+		}
+	}
+}
+
 func (k *timekeeper) timeOfLastStep() time.Duration {
 	taken := k.log.taken
 	if len(taken) == 0 {
@@ -267,8 +284,8 @@ func (k *timekeeper) takeScheduled() {
 	s := &k.rest[0]
 	// A crash may have interrupted a handler already, and a node that has halted restarts by itself.
 	isTaken := slices.ContainsFunc(k.log.taken, func(t steplist.Taken) bool { return t.ID == s.ID })
-	isNotCrashed := s.Node > len(k.world.Actors()) || !k.backlog(engine.NodeID(s.Node)).crashed
-	if !isTaken && (s.Do != steplist.Restart || !isNotCrashed) {
+	isCrashed := s.Node <= len(k.world.Actors()) && k.backlog(engine.NodeID(s.Node)).crashed
+	if !isTaken && (s.Do != steplist.Restart || isCrashed) {
 		k.take(s)
 	}
 	k.rest = k.rest[1:]

@@ -125,6 +125,11 @@ func (j *journey) isSmooth(end time.Duration) bool {
 	return len(j.arrivals) == 1 && j.arrivals[0].At <= j.sending.At+j.usual
 }
 
+// isAlike reports whether two journeys differ at most by the time for which a receiver may wait for its disk.
+func isAlike(a, b *journey) bool {
+	return slices.EqualFunc(a.arrivals, b.arrivals, func(a, b sim.TraceEvent) bool { return (a.At - b.At).Abs() < 2*time.Millisecond })
+}
+
 // String returns the type and the fate of the message.
 func (j *journey) String() string {
 	text := j.sending.Name + " arrives at"
@@ -230,7 +235,7 @@ func (s tester) compare(before *runner.Result, after *variant, removed fault) {
 			unnamed = append(unnamed, difference)
 		}
 		isSentAsBefore := slices.Equal(typesOf(earlier[l]), typesOf(later[l]))
-		if mustKeep && isSentAsBefore && !links[letter{from: l.from, to: l.to}] {
+		if mustKeep && isSentAsBefore && !links[letter{from: l.from, to: l.to}] && !slices.EqualFunc(earlier[l], later[l], isAlike) {
 			unforced = append(unforced, difference)
 		}
 	}
