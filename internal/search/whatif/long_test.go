@@ -21,6 +21,7 @@ import (
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/replayer"
 	"seedbed.example/internal/search/store"
@@ -82,6 +83,7 @@ type letter struct {
 // A journey is what a trace says of a message.
 type journey struct {
 	sending  sim.TraceEvent
+	inner    string // the kind inside its envelope, or ""
 	arrivals []sim.TraceEvent
 	usual    time.Duration // no message takes longer without a fault
 }
@@ -95,7 +97,7 @@ func journeysOf(r, other *runner.Result, end time.Duration) map[letter][]*journe
 		switch {
 		case e.At >= end:
 		case e.Kind == sim.SendEvent && e.Node != e.Peer:
-			byEvent[e.ID] = &journey{sending: e, usual: 2 * min(latencyOf(r, e), latencyOf(other, e))}
+			byEvent[e.ID] = &journey{sending: e, inner: record.Of(w).Sketches.Kinds[e.ID], usual: 2 * min(latencyOf(r, e), latencyOf(other, e))}
 			l := letter{w.Name(e.Node), w.Name(e.Peer), e.At.Round(time.Microsecond)}
 			all[l] = append(all[l], byEvent[e.ID])
 		case e.Kind == sim.DeliverEvent && byEvent[e.Cause] != nil:
@@ -109,10 +111,10 @@ func latencyOf(r *runner.Result, sending sim.TraceEvent) time.Duration {
 	return r.World.Network().Slowest(int(sending.Node), int(sending.Peer), r.World.Network().Kind(sending.Name))
 }
 
-// typesOf returns the types of some messages.
+// typesOf returns the types of some messages, with their inner kinds.
 func typesOf(journeys []*journey) (types []string) {
 	for _, j := range journeys {
-		types = append(types, j.sending.Name)
+		types = append(types, j.sending.Name+" "+j.inner)
 	}
 	return types
 }
