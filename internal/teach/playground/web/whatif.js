@@ -161,7 +161,7 @@ function drawChanges() {
   ])
   // The last change comes into view with its first line, which its consequences follow.
   const last = viewer.slots.side.querySelector('#deeds > li:last-child'), deeds = last?.parentElement
-  if (deeds) deeds.scrollTop = last.getBoundingClientRect().top - deeds.getBoundingClientRect().top
+  if (last && deeds) deeds.scrollTop = last.getBoundingClientRect().top - deeds.getBoundingClientRect().top
   const list = !now.listed && Boolean(now.page.violation) &&
     button('list', 'Shorten to a list of steps', () => revision.add({ do: 'list' }))
   fill(offers, list, edits.length > 0 && [
