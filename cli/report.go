@@ -128,7 +128,7 @@ func (a *app) printWithoutStory(r *runner.Result) {
 	}
 	explanation := explain.Run(r, a.neighborsOf(r)...)
 	if explanation.Needs.Heading == "" {
-		explanation.Needs.Heading = "The faults of this run are among its steps, which --explain prints."
+		explanation.Needs.Heading = "Any faults of this run are among its steps, which --explain prints."
 	}
 	a.printer().Findings(r, explanation)
 }

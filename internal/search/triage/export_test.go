@@ -1,3 +1,3 @@
 package triage
 
-var PassesTogether = passesTogether
+var ConfigWithout = configWithout

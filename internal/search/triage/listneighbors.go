@@ -47,7 +47,7 @@ func listNeighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []
 	}
 	neighbors = append(neighbors, l.jointCauses(ctx, s, neighbors)...)
 	neighbors = append(neighbors, l.lossesBeforeStall(ctx, s, neighbors)...)
-	neighbors = confirmTogether(ctx, s, r, neighbors)
+	neighbors = confirmNeeds(ctx, s, r, neighbors)
 
 	// The explanation compares the failure with one run that passes.
 	first := slices.IndexFunc(neighbors, explain.Neighbor.Passes)
@@ -80,6 +80,57 @@ func (l listedRun) with(steps []steplist.Step) runner.Config {
 	config := l.base
 	config.Steps = l.base.Steps.With(steps)
 	return config
+}
+
+// without returns the run without what its list does in some events. Each is a crash, a late timer, the delivery of a duplicate,
+// or the sending of a message, which then arrives at once.
+func (l listedRun) without(events ...uint64) runner.Config {
+	steps, punctual := slices.Clone(l.steps), slices.Clone(l.base.Steps.Punctual)
+	remove := func(id int) { steps = slices.DeleteFunc(steps, func(s steplist.Step) bool { return s.ID == id }) }
+	for _, t := range l.taken {
+		switch {
+		case !slices.Contains(events, t.Event):
+		case t.Do.EndsNode(), t.Again:
+			remove(t.ID)
+		case t.Late:
+			punctual = append(punctual, t.Node)
+		}
+	}
+	unused := l.unusedID()
+	for _, sent := range slices.Backward(inOrder(events)) { // so that the messages of one step stay in order
+		delivery, isMessage := l.deliveryOf(sent)
+		if !isMessage {
+			continue
+		}
+		if slices.ContainsFunc(l.steps, func(s steplist.Step) bool { return s.ID == delivery.ID }) {
+			remove(delivery.ID)
+		} else { // the deliveries that a list lacks all have the same ID
+			delivery.ID = unused
+			unused++
+		}
+		steps = deliveredAtOnce(steps, delivery)
+	}
+	config := l.with(steps)
+	config.Steps.Punctual = punctual
+	return config
+}
+
+// deliveryOf returns the step that delivers the message of a sending, or that would do so.
+func (l listedRun) deliveryOf(sent uint64) (_ steplist.Step, isMessage bool) {
+	for _, m := range l.account.Mishaps {
+		if m.Event == sent && m.Kind != steplist.Duplicate {
+			return m.Delivery, true
+		}
+	}
+	events := l.result.World.Trace().Events
+	delivery, isMessage := l.account.Deliveries[sent]
+	delivery.ID = l.unusedID()
+	for _, t := range l.taken {
+		if t.Do == steplist.Deliver && t.Event != 0 && events[t.Event-1].Cause == sent {
+			delivery = t.Step
+		}
+	}
+	return delivery, isMessage
 }
 
 func (l listedRun) withoutEachCrash() (all []Experiment) {

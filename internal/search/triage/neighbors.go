@@ -53,7 +53,7 @@ func Neighbors(ctx context.Context, s *runner.Scenario, r *runner.Result) []expl
 	if len(explain.WithoutPacing(r.Plan)) > 1 && len(neighbors) > 0 && !slices.ContainsFunc(neighbors, isControl) {
 		neighbors = append(neighbors, runExperiments(ctx, s, r, withoutFaults(configOf(r)))...)
 	}
-	return confirmTogether(ctx, s, r, neighbors)
+	return confirmNeeds(ctx, s, r, neighbors)
 }
 
 func runExperiments(ctx context.Context, s *runner.Scenario, r *runner.Result, all []Experiment) []explain.Neighbor {

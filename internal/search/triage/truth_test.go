@@ -40,9 +40,12 @@ func TestNeededFaultsAreTrue(t *testing.T) {
 				if strings.Contains(f.Text, " is paused") && !pauses(planned.PlainPlan()) {
 					t.Errorf("the run has had no pause:\n%v\n%v", planned.Plan, needs)
 				}
-				isTested := !strings.Contains(needs.Heading, "only removed together") && f.Event != 0
-				if isTested && !triage.PassesTogether(t.Context(), saved.Scenario, told, f.Events) {
-					t.Errorf("the run does not pass without %s:\n%v", f.Label, needs)
+				if f.Event == 0 { // a choice, which has no place in the trace
+					continue
+				}
+				without, err := saved.Scenario.Run(t.Context(), triage.ConfigWithout(told, f.Events))
+				if err != nil || without.Verdict != checkers.Holds {
+					t.Errorf("the run does not pass without %s (%v):\n%v", f.Label, err, needs)
 				}
 			}
 		})

@@ -56,20 +56,20 @@ func (s *Session) change(ctx context.Context, e edit) (*variant, error) {
 	if err != nil {
 		return nil, err
 	}
-	v, err := s.follow(ctx, before.Config, l.table)
+	v, err := s.follow(ctx, before.Config, l)
 	if err != nil {
 		return nil, err
 	}
 
 	taken := conduct.Of(v.World).Taken()
-	i := slices.IndexFunc(taken, func(t steplist.Taken) bool { return t.ID == l.added.ID })
+	i := slices.IndexFunc(taken, func(t steplist.Taken) bool { return t.ID == l.Added.ID })
 	if i < 0 {
-		missed := deed{Text: text, Missed: whyMissed(l.added, l.table, v.Result)}
+		missed := deed{Text: text, Missed: whyMissed(l.Added, l.Table, v.Result)}
 		return &variant{Result: before.Result, unreached: before.unreached, deed: missed}, nil
 	}
 	v.deed = deed{
 		Text: fmt.Sprint(text, " at ", moment(taken[i].Time)), Event: taken[i].Event,
-		Also: consequences(before.Result, v.Result, asked{message: e.Event, steps: l.table.Asked}),
+		Also: consequences(before.Result, v.Result, asked{message: e.Event, steps: l.Table.Asked}),
 	}
 	return v, nil
 }
@@ -86,9 +86,11 @@ func (s *Session) remove(ctx context.Context, before *variant, e edit) (v *varia
 	} else {
 		l := newEditor(before)
 		for _, f := range removed.singles() {
-			l.remove(f)
+			if f.without == nil {
+				l.Remove(f.Event)
+			}
 		}
-		v, err = s.follow(ctx, config, l.table)
+		v, err = s.follow(ctx, config, l)
 	}
 	if err != nil {
 		return nil, err
@@ -113,12 +115,10 @@ func (s *Session) list(ctx context.Context, r *runner.Result) (*variant, error) 
 	return &variant{Result: listed, deed: deed{Text: text}}, err
 }
 
-// follow makes the run of a timetable.
-func (s *Session) follow(ctx context.Context, config runner.Config, table *steplist.Timetable) (*variant, error) {
+// follow makes the run of a changed timetable.
+func (s *Session) follow(ctx context.Context, config runner.Config, l *editor) (*variant, error) {
 	list := config.Steps
-	config.Steps = list.With(conduct.Scheduled(table))
-	config.Steps.Timetable = table
-	timed, err := s.record(ctx, config)
+	timed, err := s.record(ctx, l.ApplyTo(config))
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (s *Session) follow(ctx context.Context, config runner.Config, table *stepl
 	if err != nil {
 		return nil, err
 	}
-	return &variant{Result: listed, unreached: unreachedOf(table.Steps, listed)}, nil
+	return &variant{Result: listed, unreached: unreachedOf(l.Table.Steps, listed)}, nil
 }
 
 // unreachedOf returns the crashes, restarts and operations among some steps that a run has not taken.

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,53 +15,26 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/examples/flaws"
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/dev/savedfailures"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/conduct/steplist"
 	"seedbed.example/internal/plugin/record"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/replayer"
-	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/triage"
-	"seedbed.example/internal/teach/bundled"
-	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 )
 
-// A storedFailure is the repro file of an injected bug or of a published flaw.
-type storedFailure struct {
-	name, path string
-	scenario   *runner.Scenario
-}
-
-func storedFailures() (all []storedFailure) {
-	for _, s := range bundled.All() {
-		for _, mistake := range s.Mistakes {
-			path := filepath.Join("../explore/testdata/repros", mistake.ID+store.ReproSuffix)
-			all = append(all, storedFailure{mistake.ID, path, s})
-		}
-	}
-	for _, flaw := range flaws.All {
-		path := filepath.Join("../../../examples/flaws/testdata", flaw.Name+store.ReproSuffix)
-		all = append(all, storedFailure{flaw.Name, path, runner.Unwrap(scenarios.New(flaw.Name, flaw.Flawed))})
-	}
-	return all
-}
-
-// open returns the session that the command serve has for the file.
-func (f storedFailure) open(t *testing.T) tester {
-	repro, err := store.OpenRepro(f.path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	replay, err := replayer.Exact(t.Context(), repro, f.scenario, false)
+// open returns the session that the command serve has for a file.
+func open(t *testing.T, f savedfailures.Failure) tester {
+	replay, err := replayer.Exact(t.Context(), f.Repro, f.Scenario, false)
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	session, err := Open(t.Context(), f.scenario, repro, replay.Result, triage.In(dir))
+	session, err := Open(t.Context(), f.Scenario, f.Repro, replay.Result, triage.In(dir))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,6 +167,10 @@ func (s tester) removeEachFault() int {
 			s.Fatalf("without %s: %v", f.Text, err)
 		}
 		s.compare(s.runs[0].Result, s.runs[1], f)
+		isNeeded := f.Label != "" && slices.ContainsFunc(offered.Faults, func(whole fault) bool { return whole.Text == f.Text })
+		if isNeeded && s.runs[1].Verdict != checkers.Holds {
+			s.Errorf("the report needs %s, but the run without it is %s", f.Label, s.runs[1].Verdict)
+		}
 	}
 	return len(all)
 }
@@ -255,7 +231,7 @@ func (s tester) report(differences []string, format string, args ...any) {
 // followUnchanged checks that the timetable of the saved run gives the same steps at the same times.
 func (s tester) followUnchanged() {
 	saved := s.runs[0]
-	again, err := s.follow(s.Context(), saved.Config, newEditor(saved).table)
+	again, err := s.follow(s.Context(), saved.Config, newEditor(saved))
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -266,33 +242,20 @@ func (s tester) followUnchanged() {
 	}
 }
 
-// isQuick reports whether a failure is tested without the tag slow. Most others have runs that take seconds when they pass.
-func (f storedFailure) isQuick() bool {
-	return quick.MatchString(f.name) && !costly.MatchString(f.name)
-}
-
-var (
-	quick  = regexp.MustCompile(`\.|^(kafka|threepc|vr)-`) // the name of an injected bug has a dot
-	costly = regexp.MustCompile(`^service\.|commitOldTerm|voteResetSameTerm|halfDeafLeader|leaseClock|truncateAlways|numberUsedAgain`)
-)
-
 func TestOtherMessagesKeepTheirFateOrAreNamed(t *testing.T) {
 	var started, failures, removals atomic.Int64
-	all := storedFailures()
+	all := savedfailures.All(t)
 	t.Cleanup(func() {
 		t.Logf("%d removals in %d failures", removals.Load(), failures.Load())
-		if started.Load() == int64(len(all)) && failures.Load() < 100 {
+		if slow.Enabled && started.Load() == int64(len(all)) && failures.Load() < 100 {
 			t.Errorf("only %d failures have a fault to remove; want at least 100", failures.Load())
 		}
 	})
 	for _, failure := range all {
-		if !slow.Enabled && !failure.isQuick() {
-			continue
-		}
-		t.Run(failure.name, func(t *testing.T) {
+		t.Run(failure.Name, func(t *testing.T) {
 			t.Parallel()
 			started.Add(1)
-			session := failure.open(t)
+			session := open(t, failure)
 			if session.runs[0].Config.Steps != nil {
 				session.followUnchanged()
 			}
