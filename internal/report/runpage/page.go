@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"io"
 
-	"seedbed.example/checkers"
 	"seedbed.example/internal/report/chart"
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/report/page"
 	"seedbed.example/internal/run/runner"
+	"seedbed.example/sim/history"
 )
 
 // A Page shows a recorded run, and switches between that and others which differ from it in one thing: the same run
@@ -72,21 +72,15 @@ func (p Page) recorded(ctx context.Context, r *runner.Result) *runner.Result {
 	return again
 }
 
-// instead returns what a correct run does otherwise, if it holds where the other one fails.
-func instead(failing, correct *runner.Result, bug []explain.Line) []explain.Line {
-	if failing.Verdict != checkers.Violated || correct.Verdict != checkers.Holds {
-		return nil
-	}
-	return explain.Instead(failing, correct, bug)
-}
-
 // Data returns a recorded run as the script of a page reads it. It may repeat the run to find its injected bug.
 func Data(ctx context.Context, p Page) ([]byte, error) {
 	return json.Marshal(newRun(p.Scenario, p.Run, findings{neighbors: p.Neighbors, bug: p.findBug(ctx)}))
 }
 
 // CorrectedData is like [Data] for the run of a correct system. It also says what that does otherwise than a faulty one.
-func CorrectedData(ctx context.Context, correct, faulty Page) ([]byte, error) {
-	bug := faulty.findBug(ctx)
-	return json.Marshal(newRun(correct.Scenario, correct.Run, findings{instead: instead(faulty.Run, correct.Run, bug)}))
+// Final has the operations of its history that the reader has not sent, since the test adds them at the end.
+func CorrectedData(ctx context.Context, correct, faulty Page, final []history.Operation) ([]byte, error) {
+	lines := instead(faulty.Run, correct.Run, faulty.findBug(ctx))
+	nameFinalCheck(lines, correct.Run, final)
+	return json.Marshal(newRun(correct.Scenario, correct.Run, findings{instead: lines}))
 }

@@ -3,6 +3,8 @@ package playground
 import (
 	"maps"
 	"slices"
+
+	"seedbed.example/sim/history"
 )
 
 // corrected returns the experiment that differs from this one only in that it has no bug, or safe settings in place of
@@ -53,6 +55,21 @@ func (t *trial) correctedVariant() *variant {
 		return nil
 	}
 	return &t.start.variants[i]
+}
+
+// finalOperations returns those that the workload has added after the last request of the script and the actions.
+func (t *trial) finalOperations() []history.Operation {
+	if t.script == nil || !t.script.Followed {
+		return nil
+	}
+	requested := 0
+	for _, r := range t.script.Requests {
+		if r.Begun && r.After < 0 { // it has not ended, so later operations may be its further tries
+			return nil
+		}
+		requested = max(requested, r.After)
+	}
+	return t.World.History().Operations()[requested:]
 }
 
 // clone returns a copy whose parameters and script can be changed.

@@ -166,7 +166,7 @@ func (a *answer) run(ctx context.Context, known []*runner.Scenario, e *Experimen
 		a.Page, err = runpage.Data(ctx, t.page())
 		return err
 	}
-	a.Page, err = runpage.CorrectedData(ctx, t.page(), other.page())
+	a.Page, err = runpage.CorrectedData(ctx, t.page(), other.page(), t.finalOperations())
 	return err
 }
 

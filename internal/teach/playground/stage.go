@@ -21,6 +21,8 @@ type stage struct {
 	Outcome string `json:"outcome"`
 	Why     string `json:"why"` // in general, what the bug or the setting does; or why the outcome is unknown
 
+	WhySafe string `json:"whySafe,omitempty"` // in general, what safe settings do in place of weaker ones
+
 	NotTested []string `json:"notTested,omitempty"` // what the Setup requests, and a run that holds has not used
 
 	Variant  string   `json:"variant"` // "" if the experiment is none of those of the start
@@ -38,9 +40,10 @@ type stage struct {
 
 // A deed is an action in words, and what has come of it.
 type deed struct {
-	Text   string `json:"text"`
-	Answer string `json:"answer,omitempty"` // to a request
-	Missed string `json:"missed,omitempty"` // why it had no effect
+	Text     string        `json:"text"`
+	Answer   string        `json:"answer,omitempty"`  // to a request
+	Answered time.Duration `json:"answered,omitzero"` // when the request has succeeded
+	Missed   string        `json:"missed,omitempty"`  // why it had no effect
 }
 
 func (t *trial) stage() *stage {
@@ -68,6 +71,9 @@ func (t *trial) stage() *stage {
 		s.Outcome, s.Why = "unknown", t.Reason
 	case t.Verdict == checkers.Holds:
 		s.Outcome, s.NotTested = "holds", t.notTested()
+		if weaker := t.correctedVariant(); weaker != nil && !t.checksOtherwise(nil) {
+			s.WhySafe = weaker.whySafe
+		}
 	case slices.ContainsFunc(t.Violations, claim.isBrokenBy):
 		s.Outcome, s.Why = "broken", why
 	default:
@@ -150,7 +156,7 @@ func (t *trial) requestDeed(a Action, i int) deed {
 			}
 			d.Answer = map[history.Outcome]string{history.Unknown: "no answer", history.Failed: "failed"}[op.Outcome]
 			if op.Outcome == history.OK {
-				d.Answer = models.Describe(op.Input, op.Output)
+				d.Answer, d.Answered = models.Describe(op.Input, op.Output), op.Return
 			}
 			if r.Input != nil {
 				what = fmt.Sprint(op.Input)

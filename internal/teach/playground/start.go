@@ -47,6 +47,7 @@ type variant struct {
 	hint     string
 	solution []Action // breaks the claim as the hint says
 	why      string   // it breaks
+	whySafe  string   // the safe settings keep it; of a bug, the page shows the decision that the correct code makes instead
 }
 
 // label returns the name of the variant, after what kind it is.

@@ -77,6 +77,8 @@ func primaryBackupStart() start {
 			},
 			why: "The primary acknowledged a write that the backup did not have, and then the backup took over. " +
 				"That is the price of asynchronous replication. A synchronous primary waits for the backup.",
+			whySafe: "A synchronous primary acknowledges a write only when the backup has it, or has been removed from " +
+				"the view. So whichever server takes over has each acknowledged write.",
 		}, {
 			id: "readsAny", name: "Any replica answers reads", parameters: settings("reads=any"), linearizable: true,
 			hint: "Isolate the backup, and write: the primary goes on when the view service has removed the backup. " +
@@ -86,6 +88,8 @@ func primaryBackupStart() start {
 			},
 			why: "A replica answered from its own state, which was behind. For reads to be linearizable, only the " +
 				"primary may answer, after it has confirmed its view.",
+			whySafe: "Only the primary answers reads, after it has confirmed its view. A client that asks another " +
+				"replica has to try again at the primary, which has each acknowledged write.",
 		}, {
 			id: "unaskedRead", name: "The primary answers reads alone", mistake: "primarybackup.unaskedRead",
 			hint: "Isolate the primary and wait until the backup has taken over. Write there, and read at the old " +
@@ -112,6 +116,8 @@ func quorumStart() start {
 			},
 			why: "The quorum of the read had no replica in common with that of the write. They always have one " +
 				"only if R + W is more than the number of replicas.",
+			whySafe: "A write is acknowledged only when a majority has it, and a read asks a majority too. So each " +
+				"read has a replica in common with each write that was acknowledged before it.",
 		}, {
 			id: "noWriteBack", name: "Reads don't write back", mistake: "quorum.noWriteBack",
 			claim: claim{"When a read has returned a value, no later read returns an older one.", latestWrite.by},

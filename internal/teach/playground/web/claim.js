@@ -27,7 +27,7 @@ export function mountClaim(bench) {
     const { stage, run, page, failed } = bench.shown, [tone, sign, verdict] = OUTCOMES[stage.outcome]
     const key = `${run.scenario}/${stage.variant}`, { solution } = stage
     const invitation = stage.menu.operations?.length ? 'Press a client to send a request, and' : 'Press'
-    const marked = drawMarked(viewer.run)
+    const marked = drawMarked(viewer.run), why = failed ? stage.why : marked && stage.whySafe
     const below = failed ? capitalized(viewer.run, unnumbered(viewer.run, page.cause || page.headline)) :
       stage.why || (hinted === key ? stage.hint : `${invitation} a server, a link or a message to make it fail.`)
     fill(words,
@@ -38,7 +38,7 @@ export function mountClaim(bench) {
       (failed || !marked) && html('p', { id: 'below', class: failed ? 'wrong' : hinted === key ? '' : 'muted' }, below),
       marked,
       stage.notTested && html('p', { id: 'not-tested', class: 'muted' }, `Not tested: ${stage.notTested.join('; ')}.`),
-      failed && stage.why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), stage.why))
+      why && html('p', { id: 'why' }, html('strong', {}, 'Why: '), why))
     const focused = offers.contains(document.activeElement) && document.activeElement?.id
     const hint = () => {
       hinted = key
@@ -82,7 +82,8 @@ export function mountDeeds(bench) {
         html('button', { type: 'button', class: 'deed', onclick: () => viewer.seek(at) },
           html('span', { class: 'when' }, time(at)),
           html('span', {}, deed.text, answer && html('span', { class: 'muted' },
-            ` → ${deed.text.includes(answer) && !result?.includes(' -> ') ? 'done' : answer}`))),
+            ` → ${deed.text.includes(answer) && !result?.includes(' -> ') ? 'done' : answer}`,
+            deed.answered !== undefined && ` at ${time(deed.answered)}`))),
         html('button', {
           type: 'button', class: 'button square quiet', 'aria-label': `Take back: ${deed.text}`,
           onclick: () => bench.undo(i),

@@ -14,9 +14,9 @@ import { parse, stringify } from './exact.js'
  *   operations: {name: string, writes: boolean}[] | null}} Menu
  * @typedef {{claim: string, outcome: 'holds' | 'broken' | 'other' | 'unknown', why: string, variant: string,
  *   hint: string, solution: Action[] | null, corrected: Experiment | null, cursor: number, span: number, menu: Menu,
- *   notTested?: string[],
+ *   notTested?: string[], whySafe?: string,
  *   holds: {do: string, node: number, peer: number, from: number, until: number}[],
- *   deeds: {text: string, answer?: string, missed?: string}[]}} Stage
+ *   deeds: {text: string, answer?: string, answered?: number, missed?: string}[]}} Stage
  * @typedef {{id: string, title: string, summary: string, variants: {id: string, name: string}[],
  *   parameters: {id: string, summary: string, default: string, oneOf?: string[]}[],
  *   mistakes: {id: string, summary: string, needs?: {parameter: string, value: string}[]}[]}} Scenario
