@@ -34,10 +34,16 @@ func openFlaw(t *testing.T, name string) (runTab, *explain.Explanation) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return openListed(t, scenario, r)
+}
+
+// openListed turns a failure into a list of steps, and opens its page.
+func openListed(t *testing.T, scenario *runner.Scenario, r *runner.Result) (runTab, *explain.Explanation) {
+	t.Helper()
 	shrinker.Shrink{Scenario: scenario}.List(t.Context(), r)
-	r, err = triage.Record(t.Context(), scenario, r)
+	r, err := triage.Record(t.Context(), scenario, r)
 	if err != nil || r.Config.Steps == nil {
-		t.Fatalf("%s has no list of steps: %v", name, err)
+		t.Fatalf("%s has no list of steps: %v", scenario.ID, err)
 	}
 	neighbors := triage.Neighbors(t.Context(), scenario, r)
 	var text strings.Builder

@@ -82,6 +82,7 @@ func newRun(s *runner.Scenario, r *runner.Result, found findings) *run {
 	for _, s := range trace.Statuses {
 		p.Statuses = append(p.Statuses, []int64{int64(s.Event), int64(s.Node), p.IndexOf(s.Text)})
 	}
+	p.Spans = append(p.Spans, neededPauses(r, found.neighbors)...)
 	p.addOperations(r)
 	p.Sections = explain.Sections(r)
 	p.addLines(explanation.Lines, 0, 0)

@@ -1,5 +1,6 @@
 // The top of the page: the verdict, what went wrong, and which run this is.
 
+import { abridged } from './abridge.js'
 import { withCitations } from './citations.js'
 import { counterpart } from './compare.js'
 import { html, icon } from './dom.js'
@@ -47,8 +48,8 @@ export function drawMarked(run) {
  */
 function drawNeeds(run) {
   const { heading, faults = [] } = run.data.needs
-  return heading && html('p', { id: 'needs', tabindex: 0 }, html('span', {}, heading),
-    faults.map(({ label, text }) => html('span', {}, html('strong', {}, `${label} `), withCitations(run, text))))
+  const items = faults.map(({ label, text }) => html('span', {}, html('strong', {}, `${label} `), withCitations(run, text)))
+  return heading && abridged(html('p', { id: 'needs' }, html('span', {}, heading)), items, 'fault')
 }
 
 /**
@@ -73,8 +74,8 @@ export function drawHeading(run, other) {
   const [tone, name] = verdict === 'holds' ? ['good', /** @type {const} */ ('check')] :
     verdict === 'violated' ? ['bad', /** @type {const} */ ('cross')] : ['fault', /** @type {const} */ ('question')]
   const text = capitalized(run, headline(run, other))
-  const further = proof && html('p', { class: 'proof', tabindex: 0 },
-    proof.split('\n').map(line => html('span', {}, withCitations(run, line))))
+  const further = proof && abridged(html('p', { class: 'proof' }),
+    proof.split('\n').map(line => html('span', {}, withCitations(run, line))), 'line')
   return [
     html('p', { class: 'verdict' },
       html('span', { class: `badge ${tone}` }, icon(name), verdict[0].toUpperCase() + verdict.slice(1)),
