@@ -161,8 +161,13 @@ func TestShrinkingKeepsTheActionsThatMatter(t *testing.T) {
 	drop := outboxStart().variants[0].solution[0]
 	e.Actions = []Action{on(52*ms, "pause", 3), drop, on(100*ms, "resume", 3)}
 	var a answer
-	if err := a.shrink(t.Context(), bundled.All(), e); err != nil || !slices.Equal(a.Run.Actions, []Action{drop}) {
+	var sizes []int
+	err := a.shrink(t.Context(), bundled.All(), e, func(smaller *answer) { sizes = append(sizes, len(smaller.Run.Actions)) })
+	if err != nil || !slices.Equal(a.Run.Actions, []Action{drop}) {
 		t.Errorf("got %+v and %v, want only the drop", a.Run, err)
+	}
+	if !slices.Equal(sizes, []int{2, 1}) {
+		t.Errorf("the unfinished answers have %v actions, want 2 and 1", sizes)
 	}
 }
 

@@ -71,8 +71,8 @@ type comparison struct {
 	Sliders  []compare.Slider `json:"sliders"`
 }
 
-// Answer answers a request in JSON. While it draws a comparison, it passes answers with the unfinished figure to
-// progress, unless that is nil.
+// Answer answers a request in JSON. It passes unfinished answers to progress, unless that is nil: the figure of a comparison
+// so far, or the smallest run that a shrink has found.
 func Answer(ctx context.Context, known []*runner.Scenario, text []byte, progress func([]byte)) []byte {
 	var r request
 	var a answer
@@ -97,6 +97,9 @@ func (a *answer) encode() []byte {
 	if a.Stage != nil && a.Stage.Corrected != nil {
 		a.Stage.Corrected.setVersion()
 	}
+	if a.Stage != nil && a.Stage.Faulty != nil {
+		a.Stage.Faulty.setVersion()
+	}
 	text, err := json.Marshal(a)
 	if err != nil {
 		panic(err) // texts and numbers only
@@ -119,7 +122,7 @@ func (a *answer) answer(ctx context.Context, known []*runner.Scenario, r *reques
 	case r.Hunt != nil:
 		err = a.hunt(ctx, known, r.Hunt)
 	case r.Shrink != nil:
-		err = a.shrink(ctx, known, r.Shrink)
+		err = a.shrink(ctx, known, r.Shrink, progress)
 	case r.Page != nil:
 		a.File, err = pageFile(ctx, known, r.Page)
 	case r.Repro != nil:
@@ -156,13 +159,13 @@ func (a *answer) run(ctx context.Context, known []*runner.Scenario, e *Experimen
 		return err
 	}
 	a.Failed, a.Run, a.Stage = t.Verdict == checkers.Violated, e.planned(t.Result), t.stage()
-	faulty := t.faulty()
-	if faulty == nil {
+	if a.Stage.Faulty == nil {
 		a.Page, err = runpage.Data(ctx, t.page())
 		return err
 	}
-	other, err := try(ctx, known, faulty)
+	other, err := try(ctx, known, a.Stage.Faulty)
 	if err != nil { // the user has chosen parameters that only the correct variant allows
+		a.Stage.Faulty = nil
 		a.Page, err = runpage.Data(ctx, t.page())
 		return err
 	}

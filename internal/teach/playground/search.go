@@ -39,11 +39,12 @@ func (a *answer) hunt(ctx context.Context, known []*runner.Scenario, e *Experime
 	return nil
 }
 
-// shrink finds a smaller run that fails like the experiment.
-func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
+// shrink finds a smaller run that fails like the experiment. It gives each one on the way to progress, since the page can
+// only stop a shrink by ending the whole program.
+func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experiment, progress func(*answer)) error {
 	const runs, most = 3000, 5 * time.Second
 	if e.steered() {
-		return a.shrinkActions(ctx, known, e)
+		return a.shrinkActions(ctx, known, e, progress)
 	}
 	s, err := runner.Find(known, e.Scenario)
 	if err != nil {
@@ -51,21 +52,30 @@ func (a *answer) shrink(ctx context.Context, known []*runner.Scenario, e *Experi
 	}
 	ctx, stop := context.WithTimeout(ctx, most)
 	defer stop()
-	shrunk, err := shrinker.Shrink{Scenario: withFixedSizes(s), Workers: 1, Runs: runs, PlanOnly: true}.Run(ctx, e.config())
-	if err != nil {
-		return err
-	}
-	r, smaller := store.NewRepro(shrunk.Result), *e
-	smaller.Seed, smaller.Choices, smaller.Overrides, smaller.Plan, smaller.Drawn = r.Seed, r.Choices, r.Overrides, r.Plan, false
-	result, err := s.Run(context.WithoutCancel(ctx), smaller.config())
-	if err != nil {
-		return err
-	}
 	a.Failed, a.Run = true, e
-	if result.Verdict == checkers.Violated { // otherwise it needs other parameters after all
-		a.Run = &smaller
+	offer := func(r *runner.Result) {
+		smaller := e.like(r)
+		result, err := s.Run(context.WithoutCancel(ctx), smaller.config())
+		if err == nil && result.Verdict == checkers.Violated { // otherwise it needs other parameters after all
+			a.Run = smaller
+			progress(a)
+		}
 	}
+	shrink := shrinker.Shrink{Scenario: withFixedSizes(s), Workers: 1, Runs: runs, PlanOnly: true, Smaller: offer}
+	shrunk, err := shrink.Run(ctx, e.config())
+	if err != nil {
+		return err
+	}
+	offer(shrunk.Result)
 	return nil
+}
+
+// like returns the experiment with the choices and the plan of a run.
+func (e *Experiment) like(r *runner.Result) *Experiment {
+	repro, other := store.NewRepro(r), *e
+	other.Seed, other.Choices, other.Overrides = repro.Seed, repro.Choices, repro.Overrides
+	other.Plan, other.Drawn = repro.Plan, false
+	return &other
 }
 
 // withFixedSizes returns a scenario whose parameters a shrink leaves alone. They are the user's settings, which the next
@@ -80,7 +90,7 @@ func withFixedSizes(s *runner.Scenario) *runner.Scenario {
 }
 
 // shrinkActions leaves out actions, one at a time, until the violation needs all that are left.
-func (a *answer) shrinkActions(ctx context.Context, known []*runner.Scenario, e *Experiment) error {
+func (a *answer) shrinkActions(ctx context.Context, known []*runner.Scenario, e *Experiment, progress func(*answer)) error {
 	first, err := try(ctx, known, e)
 	if err != nil {
 		return err
@@ -94,6 +104,7 @@ func (a *answer) shrinkActions(ctx context.Context, known []*runner.Scenario, e 
 		t, err := try(ctx, known, &fewer)
 		if err == nil && t.Verdict == checkers.Violated && t.Violations[0].Checker == first.Violations[0].Checker {
 			e, i = &fewer, len(fewer.Actions)
+			progress(&answer{Failed: true, Run: e})
 		}
 	}
 	a.Failed, a.Run = true, e

@@ -30,6 +30,7 @@ type stage struct {
 	Solution []Action `json:"solution"`
 
 	Corrected *Experiment `json:"corrected"` // the same without the bug; nil if it has none
+	Faulty    *Experiment `json:"faulty"`    // the reverse: the variant whose claim a correct one makes; nil if there is none
 
 	Cursor time.Duration `json:"cursor"` // of the start
 	Span   time.Duration `json:"span"`   // no action can be later
@@ -57,7 +58,7 @@ func (t *trial) stage() *stage {
 	if v != nil {
 		s.Variant, s.Hint, s.Solution, why = v.id, v.hint, v.solution, cmp.Or(v.why, why)
 	}
-	s.Corrected = t.corrected()
+	s.Corrected, s.Faulty = t.corrected(), t.faulty()
 	claimant := cmp.Or(t.correctedVariant(), v)
 	if claimant != nil && claimant.claim.text != "" {
 		claim = claimant.claim

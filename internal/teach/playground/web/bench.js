@@ -8,8 +8,10 @@ import { Canceled, duration, nanoseconds } from './simulator.js'
  * @typedef {import('./simulator.js').Action} Action
  * @typedef {import('./simulator.js').Answer} Answer
  * @typedef {import('../../../report/page/web/run.js').Cursor} Cursor
- * @typedef {{at?: number | 'start', cursor?: Cursor, compare?: boolean, address?: 'push' | 'replace' | 'keep'}} Options
- *   at is where the cursor goes, unless the run has begun to fail; cursor is where it goes in any case
+ * @typedef {{at?: number | 'start', cursor?: Cursor, compare?: boolean, address?: 'push' | 'replace' | 'keep',
+ *   change?: 'removal' | 'correction'}} Options
+ *   at is where the cursor goes, unless the run has begun to fail; cursor is where it goes in any case; change is given
+ *   if a button shall lead back to the run before
  */
 
 export class Bench {
@@ -21,7 +23,12 @@ export class Bench {
   listeners = []
   /** @type {(() => void)[]} are called when its cursor has been set, too */
   afterwards = []
-  hunting = false
+  /** Whether the work under way is a search, which gives way to whatever is asked for next. */
+  searching = false
+  /** @type {Map<string, Experiment>} the experiments from which a cross or a shrink has made others, by those as text */
+  #beforeRemoval = new Map()
+  /** @type {Map<string, Experiment>} likewise, those from which a bug was taken out */
+  #beforeCorrection = new Map()
   #last = Promise.resolve()
   #simulator
 
@@ -51,12 +58,20 @@ export class Bench {
     return this.time < Math.min(this.now.stage.span, this.viewer.run.end) ? '' : 'Too late to act: go back in time.'
   }
 
+  /** The experiment that is shown, as text. */
+  get #key() { return stringify(this.now?.run ?? null) }
+
+  get canUndo() { return Boolean(this.now?.run.actions) || this.#beforeRemoval.has(this.#key) }
+
+  /** The experiment that this one is the correction of. The simulator only knows that for the variants of a start. */
+  get faulty() { return this.#beforeCorrection.get(this.#key) ?? this.now?.stage.faulty }
+
   /**
-   * Does one thing after the other, since each change begins with the result of the one before. A hunt makes way.
+   * Does one thing after the other, since each change begins with the result of the one before. A search makes way.
    * @param {() => Promise<unknown>} work
    */
   inTurn(work) {
-    if (this.hunting) this.#simulator.cancel()
+    this.cancelSearch()
     return this.#last = this.#last.then(async () => {
       this.say('')
       const slow = setTimeout(() => document.body.classList.add('working'), 200)
@@ -71,16 +86,22 @@ export class Bench {
     })
   }
 
+  cancelSearch() { if (this.searching) this.#simulator.cancel() }
+
   #notify() { if (this.now) for (const listener of this.listeners) listener() }
 
   /**
    * @param {Experiment} experiment
    * @param {Options} options
    */
-  async run(experiment, { at, cursor, compare = false, address = 'push' } = {}) {
+  async run(experiment, { at, cursor, compare = false, address = 'push', change } = {}) {
     const before = this.now, now = this.now = await this.#simulator.ask({ run: experiment })
     this.#before = before
-    const hash = `#${encodeURIComponent(stringify(now.run))}`
+    if (before && change && stringify(before.run) !== this.#key) {
+      const origins = change === 'removal' ? this.#beforeRemoval : this.#beforeCorrection
+      origins.set(this.#key, before.run)
+    }
+    const hash = `#${encodeURIComponent(this.#key)}`
     if (address === 'replace') history.replaceState(null, '', hash)
     else if (address === 'push' && hash !== location.hash) history.pushState(null, '', hash)
     if (at === 'start') at = now.run.script && !now.failed ? now.stage.cursor : undefined
@@ -109,6 +130,7 @@ export class Bench {
    * @param {string} [variant]
    */
   start(scenario, variant) {
+    this.#beforeRemoval.clear()
     return this.inTurn(async () => this.run(await this.opening(scenario, variant), { at: 'start' }))
   }
 
@@ -142,9 +164,12 @@ export class Bench {
   correct() {
     return this.inTurn(async () => {
       const corrected = this.now?.stage.corrected
-      if (corrected) await this.run(corrected, { at: this.viewer.cursor.at, compare: !corrected.script })
+      if (corrected) await this.run(corrected, { at: this.viewer.cursor.at, compare: !corrected.script, change: 'correction' })
     })
   }
+
+  /** Is the reverse of correct. */
+  restoreBug() { return this.inTurn(async () => this.faulty && this.run(this.faulty, { at: this.viewer.cursor.at })) }
 
   /** Does what the hint says, in the start for which its times were chosen. */
   solve() {
@@ -162,6 +187,7 @@ export class Bench {
   startOver() {
     if (!this.now) return
     const { run, stage } = this.now
+    this.#beforeRemoval.clear()
     return run.script ? this.change(e => { e.actions = [] }, { at: 'start' }) : this.start(run.scenario, stage.variant)
   }
 
@@ -191,49 +217,39 @@ export class Bench {
     return this.change(e => { e.actions = [...e.actions ?? [], { at: duration(at), ...action }] }, { at })
   }
 
-  /** @param {number} [index] of the action that is taken back; by default the last */
-  undo(index = (this.now?.run.actions?.length ?? 0) - 1) {
+  /**
+   * @param {number} index of the action that is taken back
+   * @param {Options} options
+   */
+  remove(index, options = { change: 'removal' }) {
     const action = this.now?.run.actions?.[index]
-    if (action) return this.change(e => e.actions?.splice(index, 1), { at: Math.max(0, nanoseconds(action.at) - 1) })
+    if (!action) return
+    return this.change(e => e.actions?.splice(index, 1), { at: Math.max(0, nanoseconds(action.at) - 1), ...options })
+  }
+
+  /** Brings back what a cross or a shrink has just removed, or else takes back the last action. */
+  undo() {
+    const before = this.#beforeRemoval.get(this.#key)
+    if (!before) return this.remove((this.now?.run.actions?.length ?? 0) - 1, {})
+    this.#beforeRemoval.delete(this.#key)
+    return this.inTurn(() => this.run(before, { at: this.viewer.cursor.at }))
   }
 
   /**
-   * Tries one seed after the other, with drawn operations and faults, until a run fails.
-   * @param {Record<string, string>} entered parameters that the run may lack; '' stands for the default
+   * Lets the simulator search, which the next call of inTurn cancels.
+   * @template T
+   * @param {(simulator: import('./simulator.js').Simulator) => Promise<T>} work
    */
-  hunt(entered) {
-    return this.inTurn(async () => {
-      if (!this.now) return
-      const { scenario, mistake, linearizable, script, seed } = this.now.run
-      const parameters = Object.fromEntries(Object.entries({ ...this.now.run.parameters, ...entered }).filter(([, value]) => value))
-      // A start fixes the timeouts for the sake of its script, but many bugs need others.
-      const drawsTuning = script && parameters.tuning === 'fixed' && !entered.tuning
-      if (drawsTuning) delete parameters.tuning
-      const first = BigInt.asUintN(64, BigInt(seed) + 1n)
-      const hunt = { scenario, mistake, linearizable, parameters, drawn: true, seed: first }
-      this.hunting = true
+  async search(work) {
+    this.searching = true
+    this.#notify()
+    try {
+      return await work(this.#simulator)
+    } finally {
+      this.searching = false
       this.#notify()
-      try {
-        let answer
-        while (!(answer = await this.#simulator.ask({ hunt })).failed) {
-          hunt.seed = BigInt(answer.next)
-          this.say(`${BigInt.asUintN(64, hunt.seed - first)} runs hold so far…`)
-        }
-        this.say(`Seed ${answer.run.seed} fails. Looking for a smaller run…`)
-        const found = answer, smaller = await this.#simulator.ask({ shrink: found.run }).catch(error => {
-          if (error instanceof Canceled) throw error
-          return found
-        })
-        this.hunting = false
-        await this.run(smaller.run)
-        this.say(`Seed ${found.run.seed} fails${drawsTuning ? ', with the default tuning in place of "fixed"' : ''}.`)
-      } finally {
-        this.hunting = false
-      }
-    })
+    }
   }
-
-  shrink() { return this.inTurn(async () => this.run((await this.#simulator.ask({ shrink: this.now?.run })).run)) }
 
   /**
    * @param {'page' | 'repro'} kind

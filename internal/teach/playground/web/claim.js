@@ -45,7 +45,7 @@ export function mountClaim(bench) {
       draw()
     }
     fill(offers, bench.shown === bench.now && [
-      run.actions && button('undo', 'Undo', () => bench.undo()),
+      bench.canUndo && button('undo', 'Undo', () => bench.undo()),
       (run.actions || !run.script) && button('reset', 'Start over', () => bench.startOver()),
       !failed && !marked && hinted !== key && button('hint', 'Hint', hint),
       !failed && hinted === key && solution &&
@@ -53,6 +53,7 @@ export function mountClaim(bench) {
       failed && stage.corrected &&
         button('correct', run.mistake ? 'Without the bug' : 'With safe settings',
           () => bench.correct(), 'primary'),
+      bench.faulty && button('faulty', bench.faulty.mistake ? 'With the bug' : 'With weaker settings', () => bench.restoreBug()),
     ])
     const buttons = [...offers.querySelectorAll('button')]
     if (focused) (buttons.find(b => b.id === focused) ?? buttons.at(-1))?.focus()
@@ -86,7 +87,7 @@ export function mountDeeds(bench) {
             deed.answered !== undefined && ` at ${time(deed.answered)}`))),
         html('button', {
           type: 'button', class: 'button square quiet', 'aria-label': `Take back: ${deed.text}`,
-          onclick: () => bench.undo(i),
+          onclick: () => bench.remove(i),
         }, icon('cross')))
     }), !actions.length && html('li', { class: 'muted' }, 'Nothing yet. You act at the time of the cursor.'))
     list.scrollTop = list.scrollHeight

@@ -10,6 +10,7 @@ import { parse } from './exact.js'
 import { mountHandles } from './handles.js'
 import { mountMotion } from './motion.js'
 import { mountMoves } from './moves.js'
+import { Search } from './search.js'
 import { newSettings } from './settings.js'
 import { Simulator } from './simulator.js'
 
@@ -43,7 +44,10 @@ bench.inTurn(async () => {
   say('Loading the simulator…')
   const { scenarios = [], comparisons: known } = await simulator.ask({ list: true })
   if (!scenarios.length) throw new Error('This program has no scenarios.')
-  const comparisons = new Comparisons(known), settings = newSettings(bench, scenarios)
+  const comparisons = new Comparisons(known), search = new Search(bench), settings = newSettings(bench, search, scenarios)
+  const stop = button('stop', 'Stop', () => search.stop()) // a search goes on when the settings are closed
+  stop.hidden = true
+  bench.listeners.push(() => { stop.hidden = !bench.searching })
   const scenario = chooser('scenario', 'System'), variant = chooser('variant', 'Implementation')
   const more = button('more', 'Settings', () => {
     viewer.pause()
@@ -51,6 +55,8 @@ bench.inTurn(async () => {
   }, 'quiet')
   const first = () => bench.opening((scenarios.find(s => s.id === 'raft') ?? scenarios[0]).id)
   const compare = () => {
+    bench.cancelSearch() // its result would replace the address of the comparison
+    say('')
     history.pushState(null, '', location.hash)
     turnTo(true)
     comparisons.open({ comparison: comparisons.chooser.value })
@@ -70,7 +76,7 @@ bench.inTurn(async () => {
     if (comparing) viewer.pause()
     else comparisons.cancel()
   }
-  fill(nav, brand, html('div', { class: 'segments' }, tabs), scenario, variant, comparisons.chooser, status, more)
+  fill(nav, brand, html('div', { class: 'segments' }, tabs), scenario, variant, comparisons.chooser, status, stop, more)
   document.body.append(comparisons.element, settings)
 
   comparisons.chooser.onchange = compare

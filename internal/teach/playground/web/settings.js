@@ -7,9 +7,10 @@ const LAST_SEED = 2n ** 64n - 1n
 
 /**
  * @param {import('./bench.js').Bench} bench
+ * @param {import('./search.js').Search} search
  * @param {import('./simulator.js').Scenario[]} scenarios
  */
-export function newSettings(bench, scenarios) {
+export function newSettings(bench, search, scenarios) {
   const mistake = chooser('mistake', 'Injected bug'), about = html('p', { class: 'muted' })
   const seed = html('input', { id: 'seed', class: 'field', inputmode: 'numeric' })
   const parameters = html('div', { id: 'parameters', class: 'fields' }), plan = html('ul', { id: 'plan' })
@@ -46,15 +47,11 @@ export function newSettings(bench, scenarios) {
     if (bench.now?.run.script) change(e => { e.seed = value })
     else draw({ seed: value })
   }
-  const search = async () => {
-    await bench.idle
-    const before = bench.now
-    await bench.hunt(entered)
-    if (bench.now !== before) dialog.close()
-  }
-  const hunt = button('hunt', '', () => (bench.hunting ? bench.inTurn(async () => bench.say('Stopped.')) :
-    checkSeed() && search()), 'primary')
-  const shrink = button('shrink', 'Shrink this failure', () => bench.shrink())
+  // The result of a search is behind the dialog.
+  const closeAfter = async (/** @type {Promise<boolean>} */ hasResult) => await hasResult && dialog.close()
+  const hunt = button('hunt', '', () => (bench.searching ? search.stop() : checkSeed() && closeAfter(search.hunt(entered))),
+    'primary')
+  const shrink = button('shrink', 'Shrink this failure', () => closeAfter(search.shrink()))
   const repro = button('repro', 'Download the repro file', () =>
     bench.download('repro', `${scenario()?.id}.repro.json`))
   const noRepro = html('p', { id: 'no-repro', class: 'muted' },
@@ -80,8 +77,8 @@ export function newSettings(bench, scenarios) {
     offer(mistake, [['', 'none'], ...known.mistakes.map(m => [m.id, m.id])], run.mistake ?? '')
     about.textContent = known.mistakes.find(m => m.id === run.mistake)?.summary ?? known.summary
     seed.value = String(run.seed)
-    hunt.textContent = bench.hunting ? 'Stop' : 'Find a failure'
-    shrink.disabled = !failed
+    hunt.textContent = bench.searching ? 'Stop' : 'Find a failure'
+    shrink.disabled = !failed || bench.searching
     repro.disabled = Boolean(run.script || run.actions)
     noRepro.hidden = !repro.disabled
     fill(parameters, known.parameters.filter(p => !(run.linearizable && p.id === 'linearizable')).map(p => {

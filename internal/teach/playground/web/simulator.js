@@ -13,8 +13,8 @@ import { parse, stringify } from './exact.js'
  * @typedef {{clients: number[] | null, servers: number[] | null,
  *   operations: {name: string, writes: boolean}[] | null}} Menu
  * @typedef {{claim: string, outcome: 'holds' | 'broken' | 'other' | 'unknown', why: string, variant: string,
- *   hint: string, solution: Action[] | null, corrected: Experiment | null, cursor: number, span: number, menu: Menu,
- *   notTested?: string[], whySafe?: string,
+ *   hint: string, solution: Action[] | null, corrected: Experiment | null, faulty: Experiment | null, cursor: number,
+ *   span: number, menu: Menu, notTested?: string[], whySafe?: string,
  *   holds: {do: string, node: number, peer: number, from: number, until: number}[],
  *   deeds: {text: string, answer?: string, answered?: number, missed?: string}[]}} Stage
  * @typedef {{id: string, title: string, summary: string, variants: {id: string, name: string}[],
