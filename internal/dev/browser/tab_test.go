@@ -214,7 +214,13 @@ func (tab runTab) shows(selector string, wanted ...string) {
 // click clicks with the mouse, so it misses an element that another one covers.
 func (tab runTab) click(selector string) {
 	tab.t.Helper()
-	var x, y float64
+	x, y := tab.center(selector)
+	tab.do(chromedp.MouseClickXY(x, y), Settle())
+}
+
+// center scrolls to an element, and returns its place in the window.
+func (tab runTab) center(selector string) (x, y float64) {
+	tab.t.Helper()
 	at := tab.value(fmt.Sprintf(`(e => {
 		e.scrollIntoView({block: 'nearest'})
 		const r = e.getBoundingClientRect()
@@ -223,7 +229,7 @@ func (tab runTab) click(selector string) {
 	if _, err := fmt.Sscan(at, &x, &y); err != nil {
 		tab.t.Fatalf("%s is at %q: %v", selector, at, err)
 	}
-	tab.do(chromedp.MouseClickXY(x, y), Settle())
+	return x, y
 }
 
 func (tab runTab) keys(keys string) {

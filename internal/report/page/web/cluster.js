@@ -33,7 +33,8 @@ export class Cluster {
   #frame = html('div', { class: 'frame' }, this.#stage) // has the size of the enlarged stage
   #scroller = html('div', { class: 'scroller' }, this.#frame, this.#list)
   #legend = html('div', { class: 'key' })
-  element = html('div', { class: 'cluster' }, this.#scroller, this.#legend)
+  // The second click of a double click closes the popover that the first has opened, so it has to open it again.
+  element = html('div', { class: 'cluster', 'data-repeats': true }, this.#scroller, this.#legend)
 
   /** @type {{run: Run, cast: import('./layout.js').Cast, peaks: Room['peaks'], numbered: boolean} | undefined} */
   #shown

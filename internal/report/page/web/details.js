@@ -16,8 +16,8 @@ export class Details {
   #now = html('strong', { class: 'now' })
   #event = html('span', { id: 'event' })
   #sheet = html('div', { class: 'sheet', popover: 'auto', role: 'dialog', 'aria-label': 'Details', tabindex: 0 })
-  #line = html('button', { type: 'button', title: 'Show all of it', onclick: () => this.#openEvent() }, this.#now,
-    this.#event)
+  #line = html('button', { type: 'button', title: 'Show all of it', 'data-repeats': true, onclick: () => this.#openEvent() },
+    this.#now, this.#event)
   element = html('div', { class: 'details' }, this.#line, this.#sheet)
   /** @type {{run: Run, cursor: Cursor, differs: boolean} | undefined} */
   #shown

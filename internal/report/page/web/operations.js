@@ -16,7 +16,7 @@ export class Operations {
   #body = html('tbody')
   #scroller = html('div', { class: 'scroller' }, html('table', {}, html('thead', {}, html('tr', {},
     ['Began', 'Client', 'Operation', 'Took'].map(name => html('th', { scope: 'col' }, name)))), this.#body))
-  #footer = html('div', { class: 'key' })
+  #footer = html('div', { class: 'key', 'data-repeats': true })
   element = html('div', { class: 'operations' }, this.#scroller, this.#footer)
   /** @type {Run | undefined} */
   #run

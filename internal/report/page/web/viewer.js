@@ -9,6 +9,7 @@ import { drawHeading } from './heading.js'
 import { opening } from './opening.js'
 import { Operations } from './operations.js'
 import { neighbor, Player } from './player.js'
+import { ignoreRepeatedPresses } from './presses.js'
 import { Run } from './run.js'
 import { Sections } from './sections.js'
 import { Sequence } from './sequence.js'
@@ -101,6 +102,7 @@ export class Viewer {
     this.#showPlaying()
     parent.addEventListener('click', click => this.#followCitation(click))
     document.addEventListener('keydown', key => parent.offsetWidth && this.#press(key))
+    ignoreRepeatedPresses()
   }
 
   /** @param {MouseEvent} click */
@@ -157,9 +159,10 @@ export class Viewer {
       this.#player.speed = this.#player.speed >= 16 ? 1 : this.#player.speed * 4
       speed.textContent = `${this.#player.speed}×`
     } }, '1×')
-    return html('div', { class: 'transport' }, this.#play,
-      iconButton('previous', 'Previous event (← or k)', () => this.step(-1)),
-      iconButton('next', 'Next event (→ or j)', () => this.step(1)), this.#cause, speed)
+    const moves = [iconButton('previous', 'Previous event (← or k)', () => this.step(-1)),
+      iconButton('next', 'Next event (→ or j)', () => this.step(1)), this.#cause, speed]
+    for (const move of moves) move.toggleAttribute('data-repeats', true)
+    return html('div', { class: 'transport' }, this.#play, moves)
   }
 
   /** The run that is shown. */

@@ -27,7 +27,10 @@ export function mountHandles(bench) {
       handle.onpointerdown = down => {
         handle.setPointerCapture(down.pointerId)
         handle.onpointermove = event => handle.setAttribute('cx', String(x(timeAt(event.clientX))))
-        handle.onpointerup = up => move(timeAt(up.clientX))
+        handle.onpointerup = up => {
+          handle.onpointermove = handle.onpointerup = null
+          if (up.clientX !== down.clientX) move(timeAt(up.clientX)) // otherwise it is a click
+        }
       }
       handle.onkeydown = key => {
         const step = { ArrowLeft: -STEP, ArrowRight: STEP }[key.key]

@@ -21,6 +21,8 @@ export function newMenu(bench) {
   }
   return [menu, (anchor, title, items) => {
     const box = anchor.getBoundingClientRect(), { obstacle } = bench
+    // The second click of a double click closes the menu, so it has to open it again.
+    if (!anchor.closest('[data-repeats]')) anchor.toggleAttribute('data-repeats', true)
     bench.viewer.pause()
     menu.hidePopover()
     const note = obstacle || (items.length ? '' : 'There is nothing to do here now.')

@@ -102,7 +102,7 @@ export function mountMoves(bench) {
     .at(-1)?.return
   const answer = button('answer', 'for the answer', () => viewer.select(nextAnswer() ?? 0))
   const waits = [10, 100].map(ms => button(`wait${ms}`, `${ms} ms`, () => viewer.seek(viewer.cursor.at + ms * 1e6)))
-  const wait = html('div', { class: 'wait', role: 'group', 'aria-label': 'Wait' },
+  const wait = html('div', { class: 'wait', role: 'group', 'aria-label': 'Wait', 'data-repeats': true },
     html('span', { class: 'muted' }, 'Wait'), waits, answer, messages)
   fill(viewer.slots.tools, wait, menu)
 
