@@ -4,6 +4,7 @@ import { drawNode, tagsOf } from './card.js'
 import { measure, PADDING } from './cardsize.js'
 import { conditionOf } from './condition.js'
 import { fill, html, legend, onResize, svg } from './dom.js'
+import { shareStop } from './focus.js'
 import { arrange } from './layout.js'
 import { router } from './routes.js'
 import { cross } from './shapes.js'
@@ -58,6 +59,7 @@ export class Cluster {
     this.#emit = emit
     this.#interactive = interactive
     onResize(this.#scroller, () => this.#arrange())
+    for (const part of [this.#links, this.#nodes, this.#traffic, this.#list]) shareStop(part, '[data-key]')
   }
 
   /** @param {Run} run */

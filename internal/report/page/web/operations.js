@@ -1,6 +1,7 @@
 // The table of the clients' operations.
 
 import { fill, html } from './dom.js'
+import { shareStop } from './focus.js'
 import { count, number, time } from './format.js'
 import { countWhile } from './run.js'
 import { answer } from './words.js'
@@ -24,7 +25,10 @@ export class Operations {
   #select
 
   /** @param {(id: number) => void} select */
-  constructor(select) { this.#select = select }
+  constructor(select) {
+    this.#select = select
+    shareStop(this.#body, 'button')
+  }
 
   /** @param {Run} run */
   show(run) {

@@ -3,6 +3,7 @@
 import { drawFigures } from './chart.js'
 import { withCitations } from './citations.js'
 import { fill, html, icon, onResize } from './dom.js'
+import { shareStop } from './focus.js'
 import { count, time } from './format.js'
 import { answer, gist } from './words.js'
 
@@ -158,6 +159,8 @@ export class Story {
   constructor(go, offer) {
     this.#go = go
     this.#offer = offer
+    shareStop(this.#list, 'button')
+    shareStop(this.#more, '.citation')
     let width = 0
     onResize(this.element, () => {
       // The old offset means nothing with other line breaks, and might hide the steps before the current one.

@@ -1,6 +1,7 @@
 // The whole run, with its faults and the cursor.
 
 import { fill, html, onResize, svg } from './dom.js'
+import { shareStop } from './focus.js'
 import { time } from './format.js'
 import { Scale } from './scale.js'
 import { widthOf } from './shapes.js'
@@ -67,6 +68,7 @@ export class Timeline {
   constructor(seek, emit) {
     this.#emit = emit
     onResize(this.element, () => this.#draw())
+    shareStop(this.#layer, '[tabindex]')
     for (const grip of [this.#scale, this.#thumb]) {
       grip.onpointerdown = event => {
         grip.setPointerCapture(event.pointerId)

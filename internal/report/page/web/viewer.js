@@ -5,6 +5,7 @@ import { firstDifference } from './compare.js'
 import { Details } from './details.js'
 import { fill, html, icon } from './dom.js'
 import { Flow } from './flow.js'
+import { keepFocusInPage, shareStop } from './focus.js'
 import { drawHeading } from './heading.js'
 import { opening } from './opening.js'
 import { Operations } from './operations.js'
@@ -103,6 +104,9 @@ export class Viewer {
     parent.addEventListener('click', click => this.#followCitation(click))
     document.addEventListener('keydown', key => parent.offsetWidth && this.#press(key))
     ignoreRepeatedPresses()
+    keepFocusInPage()
+    for (const part of [this.#heading, this.slots.header]) shareStop(part, '.citation')
+    shareStop(this.slots.side, 'button')
   }
 
   /** @param {MouseEvent} click */

@@ -19,8 +19,8 @@ export function mountHandles(bench) {
         const length = Math.max((side === 'end' ? to : ended) - from, SHORTEST)
         e.plan?.splice(i, 1, { ...fault, at: duration(from), for: duration(length) })
       }, { compare: true })
-      const id = `handle-${i}-${side}`, handle = svg('circle', {
-        id, class: 'handle', cx: x(at), cy: 9, r: 5, role: 'slider', tabindex: 0, 'aria-valuenow': at,
+      const handle = svg('circle', {
+        id: `handle-${i}-${side}`, class: 'handle', cx: x(at), cy: 9, r: 5, role: 'slider', tabindex: 0, 'aria-valuenow': at,
         'aria-valuemax': Math.max(at, bench.viewer.run.end), 'aria-valuetext': time(at),
         'aria-label': `The ${side} of the fault ${now.page.plan[i]}`,
       })
@@ -36,7 +36,7 @@ export function mountHandles(bench) {
         const step = { ArrowLeft: -STEP, ArrowRight: STEP }[key.key]
         if (!step) return
         key.preventDefault()
-        move(at + step).then(() => document.getElementById(id)?.focus())
+        move(at + step)
       }
       return handle
     })))

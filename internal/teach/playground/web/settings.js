@@ -1,6 +1,7 @@
 // The dialog with what a first visit doesn't need: all bugs, seeds, parameters, the plan, hunting and downloads.
 
 import { fill, html, icon } from '../../../report/page/web/dom.js'
+import { shareStop } from '../../../report/page/web/focus.js'
 import { button, chooser, offer } from './controls.js'
 
 const LAST_SEED = 2n ** 64n - 1n
@@ -109,6 +110,7 @@ export function newSettings(bench, search, scenarios) {
     }, icon('cross')), page.plan[i])))
     if (focused && focused.id) document.getElementById(focused.id)?.focus()
   }
+  shareStop(plan, 'button')
   bench.listeners.push(show)
   dialog.onclose = () => {
     entered = {}
