@@ -83,7 +83,11 @@ func alertsCharts(all []AlertResult) []chart.Chart {
 // dayCharts returns the lines of the month of some alerts, day by day.
 func dayCharts(all []AlertResult) []chart.Chart {
 	byDay := func(name string, values []int) chart.Series {
-		return series(name, each(values, func(n int) float64 { return float64(n) }))
+		s := chart.Series{Name: name}
+		for i, n := range values {
+			s.Points = append(s.Points, chart.Point{float64(i + 1), float64(n)}) // a month begins with day 1
+		}
+		return s
 	}
 	days, spent := chart.Axis{Label: "day"}, []chart.Series{byDay("budget", all[0].spent)}
 	alerts := each(all, func(r AlertResult) chart.Series { return byDay(r.Alert, r.Days) })

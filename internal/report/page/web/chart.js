@@ -107,7 +107,7 @@ export function drawChart(chart, { height = 170, bands = [], covers = [], onPick
     const left = Math.max(34, 12 + 6.5 * Math.max(...y.ticks.map(v => y.label(v).length)))
     const named = hasNames(chart), right = element.clientWidth - (named ? widthOfNames(all) : 14)
     const across = x = scale(chart.x, [...points.map(p => p[0]), ...covers], left, right, 70)
-    const drawn = outlines(chart, across, y, { left, right, floor })
+    const drawn = outlines(chart, across, y, { left, right, top, floor })
     const clamp = (/** @type {number} */ v) => Math.min(right, across.place(v))
     fill(plot,
       bands.map(([a, b]) => svg('rect', {

@@ -27,6 +27,8 @@ export class Comparisons {
     html('section', { class: 'panel', 'aria-label': 'Results', tabindex: 0 }, this.#lesson, this.#charts))
   #simulator = new Simulator() // of its own, since canceling ends it
   #known
+  /** @type {Map<string, Record<string, number>>} where the user has left the sliders, by the IDs of the comparisons */
+  #moved = new Map()
 
   /** @param {import('./simulator.js').Comparison[]} known */
   constructor(known) {
@@ -35,6 +37,9 @@ export class Comparisons {
     const isWide = matchMedia('(width >= 64rem)').matches
     offer(this.chooser, known.map(c => [c.id, isWide ? `${c.id}: ${c.question}` : c.id]), 'retries')
   }
+
+  /** Opens the comparison that is chosen, with its sliders where they were. */
+  openChosen() { this.open({ comparison: this.chooser.value, settings: this.#moved.get(this.chooser.value) }) }
 
   /** @param {Address} address */
   open({ comparison, settings }) {
@@ -46,10 +51,12 @@ export class Comparisons {
     fill(this.#texts, html('h2', {}, 'The setup, with the default values'), html('p', {}, c.setup))
     for (const element of [this.#charts, this.#terms, this.#lesson]) fill(element)
     fill(this.#sliders, c.sliders.map(s => {
-      const { min, max, step } = s, shown = html('span', { class: 'amount' })
+      const { min, max, step } = s, shown = html('span', { class: 'amount' }), usual = html('span', { class: 'muted' })
       const input = html('input', { id: `slider-${s.id}`, type: 'range', min, max, step })
-      const show = () => fill(shown, `${number(input.valueAsNumber)} ${s.unit}`,
-        input.valueAsNumber !== s.default && html('span', { class: 'muted' }, ` (default ${number(s.default)})`))
+      const show = () => {
+        fill(shown, `${number(input.valueAsNumber)} ${s.unit}`)
+        fill(usual, input.valueAsNumber !== s.default && `(default ${number(s.default)})`)
+      }
       input.value = String(values[s.id] ?? s.default)
       show()
       input.oninput = () => {
@@ -59,13 +66,13 @@ export class Comparisons {
       input.onchange = () => {
         // The address may have had settings that no slider has or can show.
         const inputs = [...this.#sliders.querySelectorAll('input')]
-        values = Object.fromEntries(c.sliders.flatMap(({ id, default: usual }, i) =>
-          (inputs[i].valueAsNumber === usual ? [] : [[id, inputs[i].valueAsNumber]])))
+        values = Object.fromEntries(c.sliders.flatMap((slider, i) =>
+          (inputs[i].valueAsNumber === slider.default ? [] : [[slider.id, inputs[i].valueAsNumber]])))
         this.#compute(c.id, values)
       }
       // A slider that is dragged back to where it was does not change, but has canceled the runs.
       input.onpointerup = () => input.valueAsNumber === (values[s.id] ?? s.default) && this.#compute(c.id, values)
-      return html('label', {}, html('span', {}, s.name), shown, input)
+      return html('label', {}, html('span', {}, s.name), shown, usual, input)
     }))
     this.#compute(c.id, values)
   }
@@ -78,6 +85,7 @@ export class Comparisons {
    */
   async #compute(id, settings) {
     this.cancel()
+    this.#moved.set(id, settings)
     const address = { 'seedbed-playground': 2, comparison: id, settings }
     history.replaceState(null, '', `#${encodeURIComponent(JSON.stringify(address))}`)
     this.#progress.hidden = false
@@ -90,6 +98,7 @@ export class Comparisons {
       this.#draw((await this.#simulator.ask(request, a => this.#draw(a.figure))).figure)
     } catch (error) {
       if (error instanceof Canceled) return
+      this.#moved.delete(id) // they come from a wrong address
       this.#progress.hidden = true
       this.#status.textContent = error instanceof Error ? error.message : String(error)
     }

@@ -59,7 +59,7 @@ bench.inTurn(async () => {
     say('')
     history.pushState(null, '', location.hash)
     turnTo(true)
-    comparisons.open({ comparison: comparisons.chooser.value })
+    comparisons.openChosen()
   }
   const tabs = [
     html('button', { type: 'button', id: 'to-claims', onclick: () => bench.inTurn(async () => {
