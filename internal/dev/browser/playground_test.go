@@ -322,7 +322,8 @@ func TestPlaygroundAddresses(t *testing.T) {
 	tab.holds("location.hash === '#garbled'")
 
 	for _, released := range [][]string{
-		{"shrunk", "lock.noFence", "seed 250", ": violated", "isolate resource"},
+		// Its verdict depends on the latencies of its seed. The module compatibility checks that its plan still fails.
+		{"shrunk", "lock.noFence", "seed 250", "isolate resource"},
 		{"first", "raft.staleLeaderRead", "seed 1244", ": violated", "node 1"},
 	} {
 		tab.openFrozen("ebdbc4f", released[0])

@@ -22,10 +22,10 @@ func neededPauses(r *runner.Result, neighbors []explain.Neighbor) (pauses []page
 	}
 	handlers := steps.Handlers(r.World)
 	for _, n := range neighbors {
-		if n.Event == 0 || !n.IsCauseOf(r) {
+		if n.Event == 0 || !n.Passes() {
 			continue
 		}
-		for _, event := range append([]uint64{n.Event}, n.Others...) {
+		for _, event := range n.Events() {
 			wait, ok := waitOf(r, handlers, event)
 			if ok {
 				pauses = withPause(pauses, longestSilence(wait, handlers))
