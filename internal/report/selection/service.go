@@ -10,6 +10,7 @@ import (
 // How much the story of a service shows.
 const (
 	mostHeads      = 100 // requests, starts and crashes; only a run that could not be shrunk has more
+	headsOfLongRun = 30  // of such a run; more would only hide the few that matter
 	serviceLines   = 70  // what these leave of it is for other actions,
 	leastDetails   = 25  // but no less than this
 	mostIncidental = 10  // of those, actions for which nothing speaks
@@ -89,8 +90,10 @@ func chooseActions(actions []*steps.Action, weights map[*steps.Action]int) map[*
 			chosen[a.Task.Head] = true
 		}
 	}
-	for _, a := range ranked {
-		if isLandmark(a) && len(chosen) < mostHeads {
+	landmarks := slices.DeleteFunc(slices.Clone(ranked), func(a *steps.Action) bool { return !isLandmark(a) })
+	for i, a := range landmarks {
+		isRoom := len(landmarks) <= mostHeads || i < headsOfLongRun
+		if isRoom || weights[a] >= decisive && i < mostHeads {
 			choose(a)
 		}
 	}

@@ -213,3 +213,29 @@ func TestGreetingIsShownOnlyIfItsAnswerIsLate(t *testing.T) {
 		}
 	}
 }
+
+func TestLongRunShowsWhatARestartLoads(t *testing.T) {
+	var m madeService
+	put := func(from, to int) {
+		for i := from; i < to; i++ {
+			m.query(m.request(fmt.Sprint("PUT /item-", i)), fmt.Sprint("insert ", i))
+		}
+	}
+	put(0, 150)
+	restart := new(steps.Task)
+	restart.Head = m.add(restart, &steps.Action{Kind: steps.Starts})
+	load := m.add(restart, &steps.Action{Kind: steps.Asks, Exchange: &steps.Exchange{
+		Exchange: &traffic.Exchange{Safe: true}, Asked: traffic.Parts{Title: "GET /objects"}, Received: true, Arrived: true,
+	}})
+	put(150, 300)
+
+	shown := Service(&m.Service, &Focus{Subject: "item-17"}, nil)
+	for _, a := range []*steps.Action{m.Tasks[17].Head, restart.Head, load} {
+		if !slices.Contains(shown.Actions, a) {
+			t.Errorf("not shown: %s", a.Content())
+		}
+	}
+	if len(shown.Actions) > serviceLines+1 {
+		t.Errorf("%d actions are shown", len(shown.Actions))
+	}
+}

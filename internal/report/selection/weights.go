@@ -44,6 +44,7 @@ func weigh(actions []*steps.Action, focus *Focus, passing []*steps.Service, beat
 		add(a.Task.Early && !unusual, -strong-slight)
 		add(a.Task.Early && !unusual && a.Task.Actions[0].Kind != steps.Starts && a.Changes(), strong) // how it stores data
 		add(focus.Proves(a.Task), strong)
+		add(isLoading(a) && seen[shape] <= alike, strong+notable)
 		add(isLandmark(a) && !a.Task.OfClient, decisive)
 		add(a.Exchange != nil && a.Exchange.Promotes, decisive)
 		add(freesLocks(a), decisive)
@@ -82,6 +83,12 @@ func heartbeats(actions []*steps.Action) map[*steps.Action]bool {
 		}
 	}
 	return isHeartbeat
+}
+
+// isLoading reports whether an action is a request with which a server that restarts gets its data back.
+func isLoading(a *steps.Action) bool {
+	first := a.Task.Actions[0]
+	return a.Kind == steps.Asks && a.Exchange.Safe && first.Kind == steps.Starts && first.At > 0
 }
 
 func isRoutine(a *steps.Action) bool {
