@@ -207,7 +207,7 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 			reported = fileWith(run.Result, repro, file)
 		}
 		if reported != "" && reported != file {
-			summary += ". This report is about a shorter run, in " + reported
+			summary += "\nThis report is about a shorter run, in " + reported
 		}
 		p.reportSaved(t, file, reported, run, summary)
 		return true, ""

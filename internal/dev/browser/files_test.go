@@ -75,7 +75,7 @@ func (tab playTab) removeEachFault() {
 		tab.press(fault + " [data-do=remove]")
 		lacking := tab.value(fmt.Sprintf("saved.filter(o => o.split(',')[1] !== %q && !%s.includes(o))", removed, outages))
 		if lacking != "" {
-			tab.t.Errorf("%s: the run lacks %s", tab.value("revision.now.deeds.at(-1).text"), lacking)
+			tab.t.Errorf("%s: the run lacks %s, and has %s", tab.value("JSON.stringify(revision.now.deeds.at(-1))"), lacking, tab.value(outages))
 		}
 		tab.press("#undo")
 	}

@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -38,7 +39,7 @@ func TestHeadingShowsEachNeededFaultOrCountsTheRest(t *testing.T) {
 		tab.screenshot("all-needs-" + screen.Name)
 		tab.holds(hiddenNeeds + " === 0")
 		for _, fault := range explanation.Needs.Faults {
-			tab.shows("#needs", fault.Label+" "+fault.Text)
+			tab.shows("#needs", fault.Label+" "+strings.ReplaceAll(fault.Text, "\n", " "))
 		}
 		fits(t, tab.ctx, screen)
 		tab.click("#needs button")

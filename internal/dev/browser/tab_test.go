@@ -76,6 +76,8 @@ func reproRun(t *testing.T, mistake string) (*runner.Scenario, *runner.Result) {
 	switch mistake {
 	case "README":
 		path = "testdata/stale-read.repro.json"
+	case "quorum.noWriteBack": // a short run, which tests of the keyboard walk through
+		path = "testdata/no-write-back.repro.json"
 	case "figure-8":
 		path = "../../teach/claims/runs/figure-8.json"
 	}

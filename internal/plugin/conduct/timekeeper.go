@@ -76,7 +76,7 @@ func (k *timekeeper) schedule(in *input) {
 		case in.local():
 			add(in.earliest, step)
 		case m.Fate == steplist.InTime && !step.Again && !k.isAsked(step):
-			add(max(in.earliest, in.sent+at-m.Sent), step)
+			add(in.earliest+max(at-m.Due, 0), step)
 		default:
 			add(max(in.earliest, at), step)
 		}

@@ -43,7 +43,9 @@ func (l *Log) Timetable() *steplist.Timetable {
 
 // messageOf returns the entry of a message in a timetable, without a fate.
 func (c *conductor) messageOf(in *input) steplist.Message {
-	return steplist.Message{Sending: c.deliveryOf(in).Sending(), Inner: in.packet.Kind.Inner, Sent: in.sent, Event: in.packet.Sent}
+	return steplist.Message{
+		Sending: c.deliveryOf(in).Sending(), Inner: in.packet.Kind.Inner, Sent: in.sent, Due: in.earliest, Event: in.packet.Sent,
+	}
 }
 
 // noteStall notes that a node has been paused until now, if it has. See [steplist.Stall] for idle.

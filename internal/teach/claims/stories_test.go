@@ -60,8 +60,8 @@ var stories = map[string][]statement{
 		says(`figure 8 of the Raft paper, with its servers and its terms. Node 5 leads term 1, until its `+
 			"`AppendEntries` get lost.",
 			servers(5), leads(5, 1), becomes(5, "Commit=1"), mutes(5, "AppendEntries"), lost(5, 1, "AppendEntries")),
-		says(`The table has the terms of the entries in each log after each step.
-			| | step | node 1 | node 2 | node 3 | node 4 | node 5 |
+		says(`The table has the terms of the entries in each log after each part of the figure.
+			| | what happens | node 1 | node 2 | node 3 | node 4 | node 5 |
 			|---|---|---|---|---|---|---|`,
 			logs("1", "1", "1", "1", "1")),
 		says(`| (a) | Node 1 leads term 2. Because of a partition, its entry 2 reaches only node 2. `+

@@ -28,6 +28,7 @@ type Message struct {
 	Sending
 	Inner string // the kind inside its envelope, or ""
 	Sent  time.Duration
+	Due   time.Duration // when it can arrive at the earliest, which a fault of the plan may have put off
 	Event uint64 // of its sending
 
 	Fate  Fate
@@ -39,7 +40,7 @@ type Fate int
 
 // The fates.
 const (
-	InTime Fate = iota // it takes as long as it has taken before
+	InTime Fate = iota // it arrives as long after it is due as it has before
 	Late               // it arrives when it has arrived before; without a step, when the list ends
 	Lost
 	Missed // its receiver was down, or has crashed before it has arrived
