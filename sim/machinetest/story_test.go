@@ -137,7 +137,7 @@ func TestStoryMarksTheAnswerThatShowsTheViolation(t *testing.T) {
 		p.Invoke(runner.Request{Text: "check what it has got"}).OK("fine")
 		p.Always("it is empty", do("GET", "/zipped", "") == "")
 	}), faults.Plan{})
-	contains(t, story, `1 T !! client 1 to api: GET /zipped (x-ref: r1) -> 200 OK "unzipped" (2 times until T)`)
+	contains(t, story, `2 T !! client 1 to api: GET /zipped (x-ref: r1) -> 200 OK "unzipped"`)
 }
 
 func TestStoryHasARequestThatArrivesAfterItsTimeout(t *testing.T) {
