@@ -71,6 +71,9 @@ func (tab playTab) removeEachFault() {
 	tab.holds("(self.saved = " + outages + ").length > 1")
 	for i := 1; tab.value(fmt.Sprint("all('#faults li').length >= ", i)) == "true"; i++ {
 		fault := fmt.Sprintf("#faults li:nth-child(%d)", i)
+		if tab.value(fmt.Sprintf("all(%q)[0].hidden", fault)) == "true" { // a part of a fault, which is folded
+			continue
+		}
 		removed := tab.value(fmt.Sprintf("/the crash of node (\\d)/.exec(all(%q)[0].innerText)?.[1]", fault))
 		tab.press(fault + " [data-do=remove]")
 		lacking := tab.value(fmt.Sprintf("saved.filter(o => o.split(',')[1] !== %q && !%s.includes(o))", removed, outages))
