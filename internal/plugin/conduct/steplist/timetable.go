@@ -29,7 +29,7 @@ type Message struct {
 	Inner string // the kind inside its envelope, or ""
 	Sent  time.Duration
 	Due   time.Duration // when it can arrive at the earliest, which a fault of the plan may have put off
-	Event uint64 // of its sending
+	Event uint64        // of its sending
 
 	Fate  Fate
 	Steps []int // the IDs of those that deliver or drop it
