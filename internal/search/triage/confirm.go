@@ -20,7 +20,7 @@ func confirmNeeds(ctx context.Context, s *runner.Scenario, r *runner.Result, nei
 	var confirmed [][]uint64
 	isConfirmed := func(f explain.Needed) bool {
 		isTested := f.Event == 0 || r.Config.Steps == nil && len(f.Events) == 1 // by its own neighbor
-		return isTested || slices.ContainsFunc(confirmed, func(events []uint64) bool { return slices.Equal(events, f.Events) })
+		return isTested || isDelayedByTest(r, f.Events) || slices.ContainsFunc(confirmed, func(events []uint64) bool { return slices.Equal(events, f.Events) })
 	}
 	for changed := true; changed && ctx.Err() == nil && slices.ContainsFunc(neighbors, explain.Neighbor.Passes); {
 		changed = false
@@ -40,6 +40,19 @@ func confirmNeeds(ctx context.Context, s *runner.Scenario, r *runner.Result, nei
 		}
 	}
 	return neighbors
+}
+
+// isDelayedByTest reports whether a message of a list is late because of a fault that the test injects itself. No timetable can
+// make that arrive in time, so the neighbor that has changed its order is the only evidence.
+func isDelayedByTest(r *runner.Result, events []uint64) bool {
+	if r.Config.Steps == nil || len(explain.UnplannedFaults(r)) == 0 {
+		return false
+	}
+	trace := r.World.Trace().Events
+	return slices.ContainsFunc(events, func(event uint64) bool {
+		e := &trace[event-1]
+		return e.Kind == sim.SendEvent && e.Effect != ""
+	})
 }
 
 func inOrder(events []uint64) []uint64 { return slices.Compact(slices.Sorted(slices.Values(events))) }
