@@ -1,3 +1,3 @@
 package triage
 
-var ConfigWithout = configWithout
+var ConfirmWith = confirmWith

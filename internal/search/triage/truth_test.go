@@ -3,6 +3,7 @@
 package triage_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,7 +13,9 @@ import (
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/timetable"
 	"seedbed.example/internal/search/triage"
+	"seedbed.example/sim"
 )
 
 func TestNeededFaultsAreTrue(t *testing.T) {
@@ -43,13 +46,61 @@ func TestNeededFaultsAreTrue(t *testing.T) {
 				if f.Event == 0 { // a choice, which has no place in the trace
 					continue
 				}
-				without, err := saved.Scenario.Run(t.Context(), triage.ConfigWithout(told, f.Events))
+				without, err := saved.Scenario.Run(t.Context(), configWithout(told, f.Events))
 				if err != nil || without.Verdict != checkers.Holds {
 					t.Errorf("the run does not pass without %s (%v):\n%v", f.Label, err, needs)
 				}
 			}
 		})
 	}
+}
+
+// configWithout returns a recorded run without the faults in some events. It finds them by the trace, while the code under
+// test combines the experiments that have lacked them.
+func configWithout(r *runner.Result, events []uint64) runner.Config {
+	config := r.Config
+	config.Plan, config.LimitPlan, config.Decisions = planWithout(r, events), false, nil
+	config.Overrides = slices.Clone(config.Overrides)
+	if config.Steps == nil {
+		for i, o := range config.Overrides {
+			if slices.Contains(events, explain.EventOfChoice(r, o.Key)) {
+				config.Overrides[i].Value = 0
+			}
+		}
+		return config
+	}
+	editor := timetable.Edit(r, nil)
+	for _, event := range slices.Compact(slices.Sorted(slices.Values(events))) {
+		editor.Remove(event)
+	}
+	return editor.ApplyTo(config)
+}
+
+// planWithout returns the plan of a recorded run without the entries, and the victims of crashes, that begin in some events.
+func planWithout(r *runner.Result, events []uint64) faults.Plan {
+	plan := faults.Plan{}
+	for _, entry := range r.Plan {
+		isRemoved := func(f faults.Fault) bool {
+			part := entry
+			part.Fault = f
+			return slices.Contains(events, explain.EventOfFault(r, part))
+		}
+		crash, isCrash := entry.Fault.(faults.Crash)
+		if !isCrash {
+			if !isRemoved(entry.Fault) {
+				plan = append(plan, entry)
+			}
+			continue
+		}
+		crash.Nodes = slices.DeleteFunc(slices.Clone(crash.Nodes), func(node sim.NodeID) bool {
+			return isRemoved(faults.Crash{Nodes: []sim.NodeID{node}})
+		})
+		if len(crash.Nodes) > 0 {
+			entry.Fault = crash
+			plan = append(plan, entry)
+		}
+	}
+	return plan
 }
 
 // faultsOf counts the faults of a run: the entries of its plan, and its choices of what goes wrong. The usual latencies
