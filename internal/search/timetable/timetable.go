@@ -1,4 +1,4 @@
-// Package timetable changes one thing in a recorded run that has followed a list of steps.
+// Package timetable changes one thing in a recorded run of nodes.
 //
 // A list knows a message by the step that sends it, so without one step all later faults may fall on other messages. A timetable
 // keeps the fate of each message. The tests of needed faults and the page "What if?" both remove faults here, and so agree.

@@ -63,23 +63,28 @@ func runWithout(r *runner.Result, events []uint64, neighbors []explain.Neighbor,
 		single = nil
 	}
 
-	hasTimetable := r.Config.Steps != nil && !isDelayedByTest(r, events)
-	if single != nil && !hasTimetable { // it would be the same run again
-		return single
-	}
 	config := Together(r, parts)
-	config.EventLimit = configOf(r).EventLimit
-	config.Record = hasTimetable // a timetable knows a message by its sending in the trace
-	if hasTimetable {
+	config.EventLimit, config.Record = configOf(r).EventLimit, true // a message is known by its sending in the trace
+	var result *runner.Result
+	var err error
+	isListed := r.Config.Steps != nil
+	switch {
+	case isListed && !isDelayedByTest(r, events):
 		editor := timetable.Edit(r, nil)
 		for _, event := range inOrder(events) {
 			editor.Remove(event)
 		}
-		config = editor.ApplyTo(config)
-	} else if r.Config.Steps != nil {
+		result, err = run(editor.ApplyTo(config))
+	case !isListed && !r.Inventory().Machines && timetable.HasChoicesOfMessages(r): // the segments of machines have no identity
+		result, err = timetable.FollowPlan(r, config, run)
+	case single != nil: // it would be the same run again
+		return single
+	case isListed:
 		config.Steps = newListedRun(r).without(events...).Steps
+		result, err = run(config)
+	default:
+		result, err = run(config)
 	}
-	result, err := run(config)
 	if err != nil { // that refutes nothing
 		return single
 	}

@@ -14,6 +14,8 @@ import (
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
 	"seedbed.example/internal/search/shrinker"
+	"seedbed.example/internal/search/timetable"
+	"seedbed.example/internal/search/triage"
 	"seedbed.example/sim"
 )
 
@@ -80,7 +82,13 @@ func (s *Session) remove(ctx context.Context, before *variant, e edit) (v *varia
 	if !ok {
 		return nil, errOutdated
 	}
-	config := configWithout(before.Result, removed.singles())
+	var experiments []runner.Config
+	for _, f := range removed.singles() {
+		if f.without != nil {
+			experiments = append(experiments, *f.without)
+		}
+	}
+	config := triage.Together(before.Result, experiments)
 	if config.Steps == nil {
 		v, err = s.followPlan(ctx, before.Result, config)
 	} else {
@@ -113,6 +121,12 @@ func (s *Session) list(ctx context.Context, r *runner.Result) (*variant, error) 
 	}
 	listed, err := s.record(ctx, failed.Listed().Config)
 	return &variant{Result: listed, deed: deed{Text: text}}, err
+}
+
+// followPlan makes a changed run that has no list of steps. A choice that it can't keep with its message shows among the consequences.
+func (s *Session) followPlan(ctx context.Context, before *runner.Result, config runner.Config) (*variant, error) {
+	changed, err := timetable.FollowPlan(before, config, func(config runner.Config) (*runner.Result, error) { return s.record(ctx, config) })
+	return &variant{Result: changed}, err
 }
 
 // follow makes the run of a changed timetable.
