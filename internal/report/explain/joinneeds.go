@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"seedbed.example/internal/base/prose"
+	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/run/faults"
 )
 
 // An effect is what a needed fault does, if one entry of a plan can do that several times.
@@ -31,28 +33,74 @@ var relations = []func(a, b need) bool{
 	func(a, _ need) bool { return a.effect != uniqueEffect },
 }
 
+// kindOfDomain has the choices that decide whether, or how hard, an entry of a plan strikes one message or one call.
+var kindOfDomain = map[string]faultkind.ID{
+	"network loss":                faultkind.Loss,
+	"network delay":               faultkind.Delay,
+	"network delay of the copy":   faultkind.Delay,
+	"network duplicate":           faultkind.Duplicate,
+	"network reorder":             faultkind.Reorder,
+	"network reorder of the copy": faultkind.Reorder,
+	"network corruption":          faultkind.Corrupt,
+	"network damage":              faultkind.Corrupt,
+	"disk read failure":           faultkind.ReadError,
+	"disk write failure":          faultkind.WriteError,
+	"disk sync failure":           faultkind.SyncFailure,
+	"buggify":                     faultkind.Buggify,
+}
+
+// kindChosenBy returns the kind of fault that the choice which a neighbor lacks belongs to, or "".
+func (fr *frame) kindChosenBy(n Neighbor) faultkind.ID {
+	for _, o := range fr.result.Config.Overrides {
+		if kindOfDomain[o.Domain] != "" && NameChoice(fr.result, o.Key) == n.Without {
+			return kindOfDomain[o.Domain]
+		}
+	}
+	return ""
+}
+
+// withEffects makes a fault of each need, except that a choice is a part of the entry that has offered it. A rule that delays
+// messages and the delay of one message are a single fault.
+func withEffects(needs []need) (joined [][]need) {
+	effects := make([][]need, len(needs))
+	isPart := make([]bool, len(needs))
+	for i, n := range needs {
+		for j, rule := range slices.Backward(needs) {
+			hasBegun := n.at < 0 || rule.at <= n.at
+			if n.chosen != "" && rule.entry != nil && hasBegun && faults.Causes(rule.entry, n.chosen) {
+				effects[j], isPart[i] = append(effects[j], n), true
+				break
+			}
+		}
+	}
+	for i, n := range needs {
+		if !isPart[i] {
+			joined = append(joined, append([]need{n}, effects[i]...))
+		}
+	}
+	return joined
+}
+
 // joinNeeds groups needs, which are in the order of time, into faults. A partition loses many messages, and one crash may
 // strike several servers. If each counted, a failure would need more faults than its run has had. So needs with the same
 // effect are joined, until there are no more of them than the plan has entries.
-func (fr *frame) joinNeeds(needs []need) (faults [][]need) {
-	for _, n := range needs {
-		faults = append(faults, []need{n})
-	}
+func (fr *frame) joinNeeds(needs []need) [][]need {
+	joined := withEffects(needs)
 	planned := fr.result.Planned()
 	if planned.Config.Steps != nil { // the list has come from no plan
-		return faults
+		return joined
 	}
 	for _, related := range relations {
-		if len(faults) <= len(WithoutPacing(planned.Plan)) {
+		if len(joined) <= len(WithoutPacing(planned.Plan)) {
 			break
 		}
-		alike := groupBy(faults, func(a, b []need) bool { return a[0].effect == b[0].effect && related(a[0], b[0]) })
-		faults = nil
+		alike := groupBy(joined, func(a, b []need) bool { return a[0].effect == b[0].effect && related(a[0], b[0]) })
+		joined = nil
 		for _, group := range alike {
-			faults = append(faults, slices.Concat(group...))
+			joined = append(joined, slices.Concat(group...))
 		}
 	}
-	return faults
+	return joined
 }
 
 // textOfParts describes a fault, with a line for each of its first parts.

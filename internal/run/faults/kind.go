@@ -209,6 +209,19 @@ func KindOf(f Fault) faultkind.ID {
 	return faultkind.ID(fmt.Sprintf("%T", f))
 }
 
+// Causes reports whether a fault is of a kind, has that kind among its effects, or aims it at something.
+func Causes(fault Fault, id faultkind.ID) bool {
+	switch f := fault.(type) {
+	case Place:
+		return f.then() == id
+	case React:
+		reaction := findReaction(f.Then)
+		return reaction != nil && slices.Contains(reaction.kinds, id)
+	}
+	k := kindOfFault(fault)
+	return k != &noKind && (k.id == id || slices.Contains(k.effects, id))
+}
+
 func kindIDs() []string {
 	var ids []string
 	for _, k := range kinds {

@@ -52,6 +52,28 @@ func TestLossesThatAreOnlyNeededTogetherAreOneFault(t *testing.T) {
 	}
 }
 
+func TestRuleAndTheMessagesThatItStrikesAreOneFault(t *testing.T) {
+	s := runner.New("listeners", func(w *sim.World) runner.Setup {
+		w.AddNode("a", func() sim.Node { return new(listener) })
+		w.AddNode("b", func() sim.Node { return new(listener) })
+		return runner.Setup{Faults: "network"}
+	})
+	config := runner.Config{Choices: choice.Mode{Benign: true}, Record: true}
+	config.Plan = faults.Plan{{For: time.Second, Fault: faults.Loss{Rate: choice.Always / 2}}}
+	for index := range uint64(3) {
+		key := choice.Key{Domain: "network loss", Subject: "1->2 heartbeat", Index: index}
+		config.Overrides = append(config.Overrides, choice.Override{Key: key, Value: uint64(choice.Always) - 1})
+	}
+	r, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	needs := explain.Run(r, triage.Neighbors(t.Context(), s, r)...).Needs
+	if len(needs.Faults) != 1 || !strings.Contains(needs.Faults[0].Text, "of messages") || len(needs.Faults[0].Events) != 4 {
+		t.Errorf("want one fault with the rule and three losses:\n%v", needs)
+	}
+}
+
 func TestFaultsOfTheTestAreSaidToBeUntested(t *testing.T) {
 	for _, crashesBystander := range []bool{false, true} {
 		s := runner.New("listeners", func(w *sim.World) runner.Setup {

@@ -46,7 +46,8 @@ func TestNeededFaultsAreTrue(t *testing.T) {
 				if f.Event == 0 { // a choice, which has no place in the trace
 					continue
 				}
-				without, err := saved.Scenario.Run(t.Context(), configWithout(told, f.Events))
+				run := func(config runner.Config) (*runner.Result, error) { return saved.Scenario.Run(t.Context(), config) }
+				without, err := runWithout(told, f.Events, run)
 				if err != nil || without.Verdict != checkers.Holds {
 					t.Errorf("the run does not pass without %s (%v):\n%v", f.Label, err, needs)
 				}
@@ -55,9 +56,9 @@ func TestNeededFaultsAreTrue(t *testing.T) {
 	}
 }
 
-// configWithout returns a recorded run without the faults in some events. It finds them by the trace, while the code under
+// runWithout repeats a recorded run without the faults in some events. It finds them by the trace, while the code under
 // test combines the experiments that have lacked them.
-func configWithout(r *runner.Result, events []uint64) runner.Config {
+func runWithout(r *runner.Result, events []uint64, run func(runner.Config) (*runner.Result, error)) (*runner.Result, error) {
 	config := r.Config
 	config.Plan, config.LimitPlan, config.Decisions = planWithout(r, events), false, nil
 	config.Overrides = slices.Clone(config.Overrides)
@@ -67,13 +68,13 @@ func configWithout(r *runner.Result, events []uint64) runner.Config {
 				config.Overrides[i].Value = 0
 			}
 		}
-		return config
+		return timetable.FollowPlan(r, config, run)
 	}
 	editor := timetable.Edit(r, nil)
 	for _, event := range slices.Compact(slices.Sorted(slices.Values(events))) {
 		editor.Remove(event)
 	}
-	return editor.ApplyTo(config)
+	return run(editor.ApplyTo(config))
 }
 
 // planWithout returns the plan of a recorded run without the entries, and the victims of crashes, that begin in some events.
@@ -103,14 +104,13 @@ func planWithout(r *runner.Result, events []uint64) faults.Plan {
 	return plan
 }
 
-// faultsOf counts the faults of a run: the entries of its plan, and its choices of what goes wrong. The usual latencies
-// count as one, since they reorder messages.
+// faultsOf counts the faults of a run: the entries of its plan, and the choices that go wrong without any entry. The usual
+// latencies count as one, since they reorder messages.
 func faultsOf(r *runner.Result) int {
 	count := 1 + len(explain.WithoutPacing(r.Plan)) + len(explain.UnplannedFaults(r))
 	for _, o := range r.Config.Overrides {
-		isMishap := strings.HasPrefix(o.Domain, "network ") || strings.HasPrefix(o.Domain, "disk ") || o.Domain == "buggify"
 		isListed := r.Listed() != r // and then the messages are told by what the list does to them
-		if o.Value != 0 && isMishap && !(isListed && strings.HasPrefix(o.Domain, "network ")) {
+		if o.Value != 0 && (o.Domain == "disk latency" || o.Domain == "network latency" && !isListed) {
 			count++
 		}
 	}
