@@ -123,6 +123,28 @@ func TestReportLocatesAServerThatNeverGetsReady(t *testing.T) {
 	contains(t, report, "not ready", "1 goroutine waits to send on a channel in machinetest.sendWhileLocked")
 }
 
+//go:noinline
+func leakLock(mu *sync.Mutex) { mu.Lock() }
+
+//go:noinline
+func lockRecursively(mu *sync.Mutex) {
+	mu.Lock()
+	lockRecursively(mu)
+}
+
+func TestReportTellsALeakedLockFromARecursiveOne(t *testing.T) {
+	report := stuckReport(t, scenarios.Setup{}, func(w *sim.World) {
+		w.Machine("a", func() {
+			mu := new(sync.Mutex)
+			for range 2 {
+				leakLock(mu)
+			}
+		})
+		w.Machine("b", func() { lockRecursively(new(sync.Mutex)) })
+	})
+	contains(t, report, "by the same goroutine, in an earlier call or iteration that has not unlocked it\n", "by the same goroutine\n")
+}
+
 func TestReportLocatesBlockedGoroutinesOfAProgram(t *testing.T) {
 	report := stuckReport(t, scenarios.Setup{}, func(w *sim.World) { w.Program("a", binary("deadlock")) })
 	contains(t, report, "1 goroutine waits for a mutex in main.main (main)\nthe mutex was locked at main by the same goroutine")
