@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/plugin/record/sketch"
 	"seedbed.example/internal/report/selection"
 	"seedbed.example/internal/report/steps"
+	"seedbed.example/sim"
 )
 
 // This file tells only the steps that mention a text. It searches all steps, also those that the whole story leaves out.
@@ -36,10 +37,14 @@ func (n *nodeRun) tellMentions(all selection.Nodes) *Explanation {
 			matches[s] = true
 		}
 	}
-	story := all.Matching(func(s *steps.Step) bool { return matches[s] })
+	isNeeded := func(sent *sim.TraceEvent) bool { return n.needed[sent.ID] } // the list of faults refers to its step
+	story := all.Matching(func(s *steps.Step) bool {
+		return matches[s] || len(matches) > 0 && slices.ContainsFunc(s.Events(sim.SendEvent), isNeeded)
+	})
 
 	n.printer = new(sketch.Printer) // which abridges nothing, so the text is in sight wherever it was found
-	e := &Explanation{Lines: n.lines(story, newStates(n)), Legend: n.legendOfMentions(len(matches))}
+	e := &Explanation{Lines: n.lines(story, newStates(n))}
+	e.Legend = strings.TrimSpace(n.legendOfMentions(len(matches)) + "\n" + n.legend(story.Steps))
 	if n.violation != nil {
 		e.Headline, e.finding = n.headline(), n.finding()
 	}

@@ -73,7 +73,9 @@ func gist(text string) string {
 	return b.String()
 }
 
-var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid)\b`)
+// errorWords also has the texts of Go's common errors, which a server often logs without a level.
+var errorWords = regexp.MustCompile(`(?i)\b(err(or)?|fatal|fail(s|ed|ure)?|corrupt(ed|ion)?|cannot|unable|invalid|` +
+	`deadline exceeded|i/o timeout|connection (refused|reset)|broken pipe|unexpected EOF|no space left)\b`)
 
 // looksLikeError reports whether a line of output does.
 func looksLikeError(line string) bool { return errorWords.MatchString(line) }

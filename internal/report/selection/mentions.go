@@ -37,8 +37,8 @@ func (n Nodes) Matching(match func(*steps.Step) bool) *Story {
 	return story
 }
 
-// Matching is like [Service] for the actions that match. It also shows the requests that have set them off, and when the
-// servers go down and restart.
+// Matching is like [Service] for the actions that match. It also shows the requests that have set them off, the lost and late
+// packets of those, and when the servers go down and restart.
 func Matching(service *steps.Service, match func(*steps.Action) bool) *Shown {
 	chosen := make(map[*steps.Action]bool)
 	for _, a := range service.Actions {
@@ -53,8 +53,8 @@ func Matching(service *steps.Service, match func(*steps.Action) bool) *Shown {
 	}
 	s := new(Shown)
 	for _, a := range service.Actions {
-		ends := a.Kind == steps.Answers || a.Kind == steps.Returns
-		if chosen[a] || ends && a.Task.Head != nil && chosen[a.Task.Head] {
+		isOutcome := a.Kind == steps.Answers || a.Kind == steps.Returns || a.Kind == steps.Misses
+		if chosen[a] || isOutcome && a.Task.Head != nil && chosen[a.Task.Head] {
 			s.Actions = append(s.Actions, a)
 		}
 	}

@@ -188,6 +188,27 @@ func TestStallBeginsWithTheFirstNewErrorAndARecoveredPanic(t *testing.T) {
 	}
 }
 
+func TestErrorOfGoIsAnAlarmWithoutALevel(t *testing.T) {
+	var m madeService
+	m.print("the election timeout is over").AfterFault = true
+	want := m.print(`replicate 12: Post "http://c/copy": context deadline exceeded`)
+	shown := Service(&m.Service, &Focus{Stalled: true, Calm: want.At}, nil)
+	if !slices.Equal(shown.Alarms, []*steps.Action{want}) {
+		t.Errorf("the alarms are %+v", shown.Alarms)
+	}
+}
+
+func TestMatchingRequestHasItsLatePacket(t *testing.T) {
+	var m madeService
+	other, sought := m.request("POST /a"), m.request("POST /b")
+	m.add(other, &steps.Action{Kind: steps.Misses, Delay: time.Second})
+	late := m.add(sought, &steps.Action{Kind: steps.Misses, Delay: time.Second})
+	shown := Matching(&m.Service, func(a *steps.Action) bool { return a == sought.Head })
+	if !slices.Equal(shown.Actions, []*steps.Action{sought.Head, late}) {
+		t.Errorf("got %+v", shown.Actions)
+	}
+}
+
 func TestFutileRequestsOfAStallAreToldOnce(t *testing.T) {
 	var m madeService
 	for i := range 40 {

@@ -7,6 +7,7 @@ import (
 
 	"seedbed.example/internal/dev/savedfailures"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/search/triage"
 )
 
 func TestStepsThatMentionAText(t *testing.T) {
@@ -31,6 +32,10 @@ func TestStepsThatMentionAText(t *testing.T) {
 	isCause := func(l explain.Line) bool { return !strings.Contains(l.Text, sought) }
 	if len(found) > len(whole)/2 || !slices.ContainsFunc(found, isCause) {
 		t.Errorf("want a few of the %d steps, with their causes, and got\n%s", len(whole), explain.Mentioning(sought, r).Story())
+	}
+	neighbors := triage.Neighbors(t.Context(), saved.Scenario, r)
+	if got, want := explain.Mentioning(sought, r, neighbors...).Needs, explain.Run(r, neighbors...).Needs; got.String() != want.String() {
+		t.Errorf("the steps of the needed faults are missing:\n%v\nwant\n%v", got, want)
 	}
 	story := explain.Mentioning("no such (text", r).Story()
 	if !strings.HasPrefix(story, `No step before the violation mentions "no such (text".`) {
