@@ -127,9 +127,11 @@ func TestReportLocatesAServerThatNeverGetsReady(t *testing.T) {
 func leakLock(mu *sync.Mutex) { mu.Lock() }
 
 //go:noinline
-func lockRecursively(mu *sync.Mutex) {
+func lockRecursively(mu *sync.Mutex, depth int) {
 	mu.Lock()
-	lockRecursively(mu)
+	if depth > 0 {
+		lockRecursively(mu, depth-1)
+	}
 }
 
 func TestReportTellsALeakedLockFromARecursiveOne(t *testing.T) {
@@ -140,7 +142,7 @@ func TestReportTellsALeakedLockFromARecursiveOne(t *testing.T) {
 				leakLock(mu)
 			}
 		})
-		w.Machine("b", func() { lockRecursively(new(sync.Mutex)) })
+		w.Machine("b", func() { lockRecursively(new(sync.Mutex), 1) })
 	})
 	contains(t, report, "by the same goroutine, in an earlier call or iteration that has not unlocked it\n", "by the same goroutine\n")
 }
