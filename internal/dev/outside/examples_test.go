@@ -51,6 +51,8 @@ func TestCopiedExamples(t *testing.T) {
 				run(t, dir, "go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second, and the faults of seed 0 leave nothing to examine
 				run(t, dir, "SEEDBED_SEEDS=3 "+test+" -v -run TestCluster", 0, "3 seeds hold", passes)
+			case "mystore": // its test has the tag long
+				run(t, dir, "go run . hunt mystore", 1, "mystore: violated", "linearizability: ")
 			case "raft":
 				run(t, dir, "go run . hunt raft --seeds 3", 0, "raft: holds")
 			case "standins":
