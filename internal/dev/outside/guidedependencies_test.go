@@ -9,15 +9,11 @@ import (
 
 func TestDependenciesGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/dependencies.md")
-	code := only(t, p.code(), 12)
+	code := only(t, p.code(), 11)
 	t.Run("first example", func(t *testing.T) { followFirstExample(t, p, code[:4]) })
 	t.Run("excerpts", func(t *testing.T) {
 		const orders, shop = "examples/postgres/orders_test.go", "examples/postgres/cmd/orders/shop.go"
-		sources := []string{
-			orders, orders, orders, shop,
-			"examples/redis/durability_test.go", "examples/redis/sentinel_test.go",
-			shop, "scenarios/web/example_test.go",
-		}
+		sources := []string{orders, orders, orders, shop, "examples/redis/durability_test.go", shop, "scenarios/web/example_test.go"}
 		for i, source := range sources {
 			checkExcerpt(t, p, code[4+i], read(t, clone()+"/"+source))
 		}

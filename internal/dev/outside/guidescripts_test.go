@@ -12,7 +12,7 @@ func TestScriptsGuide(t *testing.T) {
 	code := only(t, p.code(), 2)
 	checkExcerpt(t, p, code[1], read(t, clone()+"/examples/ledger/script_test.go"))
 	dir := registerModule(t)
-	p.run(t, dir, "go doc *", 0, "never skips a step")
+	p.run(t, dir, "go doc *", 0, "never skips a call")
 
 	useNetworkFaults(t, dir)
 	run(t, dir, "go test", 1, "As a test: ")
