@@ -18,7 +18,7 @@ func TestREADME(t *testing.T) {
 	p.shows(t, "log corrupt", found)
 	confirmTornLog(t)
 
-	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1, "staleLeaderRead: violated", `isolate node \d`)
+	report := p.run(t, clone(), "go run ./cmd/seedbed hunt *", 1, "staleLeaderRead: violated", `node \d is cut off from`)
 	printed := pageOf(t, "the report of the hunt", report)
 	printed.run(t, clone(), "go run * replay *.json", 1, "linearizability")
 	printed.run(t, clone(), "go run * replay * --explain", 1, `node \d .*became leader`)
