@@ -115,7 +115,7 @@ func (s *series) showsExpiry(r *Result) (bool, error) {
 	}
 	excused := r.run.expiry.excused
 	unasked := min(excused.span+excused.added, sim.MaxTime/4/controlFactor)
-	older, err := s.aside(s.controlOf(r, excused.stated+controlFactor*unasked+excused.waited), untilWaited)
+	older, err := s.aside(s.latest.controlOf(r, excused.stated+controlFactor*unasked+excused.waited), untilWaited)
 	if err != nil || !older.run.expiry.excused.used {
 		return false, err
 	}
@@ -124,7 +124,7 @@ func (s *series) showsExpiry(r *Result) (bool, error) {
 	}
 
 	// A bug that needs no fault is no expiry, and neither is a lifetime that is shorter than the test demands.
-	asked := s.controlOf(r, excused.stated)
+	asked := s.latest.controlOf(r, excused.stated)
 	asked.strict = true
 	younger, err := s.aside(asked, untilWaited)
 	if err != nil {
@@ -149,8 +149,8 @@ func (s *series) earliestAbsence(r *Result) (*Result, error) {
 }
 
 // controlOf returns a run without faults in which some time passes after the span, before the check that has missed a thing.
-func (s *series) controlOf(r *Result, length time.Duration) attempt {
-	control := s.latest.unread()
+func (a attempt) controlOf(r *Result, length time.Duration) attempt {
+	control := a.unread()
 	control.isControl, control.around.Sabotage = true, ""
 	control.config.Plan, control.config.Steps, control.config.LimitPlan = faults.Plan{}, nil, false
 	control.restLimit = noRest

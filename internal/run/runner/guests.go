@@ -50,8 +50,8 @@ func (s *series) repeatForGuests(c *guests.Cause, r *Result) (*Result, error) {
 }
 
 // forgetConfirmations is called when a run with a failure of its own takes the place of one that has been confirmed.
-func (s *series) forgetConfirmations() {
-	maps.DeleteFunc(s.dealtWith, func(c *guests.Cause, _ int) bool { return c.Stage == guests.Confirming })
+func (r *repairs) forgetConfirmations() {
+	maps.DeleteFunc(r.dealtWith, func(c *guests.Cause, _ int) bool { return c.Stage == guests.Confirming })
 }
 
 // A guestSeries implements [guests.Series].

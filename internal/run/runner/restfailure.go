@@ -31,7 +31,7 @@ func (s *series) waitForReal(hasty *Result) (*Result, error) {
 	var err error
 	switch {
 	case hasty.rest.began > 0:
-		patient, err = s.waitForRest(hasty, withoutRest)
+		patient, err = restTrial{s, hasty}.decide(withoutRest)
 	case hasty.skipped > 0 || hasty.rest.waiter != 0:
 		patient, err = s.aside(withoutRest, untilSettled) // if it got further now, it would have to wait for its whole rest
 	default: // it has been as patient as any run
@@ -55,18 +55,25 @@ func (s *series) waitForReal(hasty *Result) (*Result, error) {
 	return s.adopt(patient)
 }
 
-// waitForRest is for a hasty run that has gone wrong during its rest or after it.
-func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error) {
+// A restTrial is about a hasty run that has gone wrong during its rest or after it.
+type restTrial struct {
+	series *series
+	hasty  *Result
+}
+
+// decide returns the patient run that counts in place of the hasty one.
+func (t restTrial) decide(withoutRest attempt) (*Result, error) {
+	hasty := t.hasty
 	// Setup.Check is called only after the rest, and mostly fails without one too. A ready workload, which asks for a
 	// review, has made its checks before the rest already.
 	if hasty.rest.over && hasty.run.judge.review == nil {
-		prompt, err := s.aside(withoutRest, untilSettled)
+		prompt, err := t.series.aside(withoutRest, untilSettled)
 		if err != nil || prompt.Verdict != checkers.Holds {
 			return prompt, err
 		}
 	}
 
-	length, err := s.shortestRest(hasty)
+	length, err := t.shortestRest()
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +81,7 @@ func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error
 	if !ability.Any(hasty.World, ability.RunThreads) { // nothing was frozen, so the hasty run has had all those events too
 		events = math.MaxUint64 / 2
 	}
-	patient, err := s.wait(length, events)
+	patient, err := t.wait(length, events)
 	switch {
 	case err != nil || patient.Verdict != checkers.Holds || patient.rest.began == 0:
 		return patient, err
@@ -87,7 +94,7 @@ func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error
 
 	// The service fails whenever it skips time, as one does that checks its heartbeats. That would hide all that comes
 	// later in its rest, so some of its runs wait for the whole of it.
-	patient, err = s.wait(hasty.rest.length, patientEvents)
+	patient, err = t.wait(hasty.rest.length, patientEvents)
 	if err == nil && patient.rest.isCutShort() {
 		patient.evidence.Omit("what happens long after the clients have finished, since a run fails if it skips that time, " +
 			"and the servers are too busy to wait for it. Shorten their leases and retries in the test, and Setup.Rest")
@@ -96,10 +103,10 @@ func (s *series) waitForRest(hasty *Result, withoutRest attempt) (*Result, error
 }
 
 // wait makes the run with a rest that skips no time, and that ends early if it has so many events.
-func (s *series) wait(length time.Duration, events uint64) (*Result, error) {
-	patient := s.latest
+func (t restTrial) wait(length time.Duration, events uint64) (*Result, error) {
+	patient := t.series.latest
 	patient.patient, patient.restLimit, patient.restEvents = true, length, events
-	return s.aside(patient, untilSettled)
+	return t.series.aside(patient, untilSettled)
 }
 
 // whyUnconfirmed is for a hasty run whose failure could be neither confirmed nor refuted.
@@ -115,9 +122,10 @@ func whyUnconfirmed(hasty *Result, length time.Duration) reason.Reason {
 	return reason.New(reason.Endless, text)
 }
 
-// shortestRest returns how much of its rest a hasty run needs to go wrong. Waiting is costly, and skipping is not.
-func (s *series) shortestRest(hasty *Result) (length time.Duration, err error) {
+// shortestRest returns how much of its rest the hasty run needs to go wrong. Waiting is costly, and skipping is not.
+func (t restTrial) shortestRest() (length time.Duration, err error) {
 	const shortest = 2 * time.Second
+	hasty := t.hasty
 	if !hasty.rest.over { // it has not come to the checks at the end, and will stop by itself
 		return hasty.rest.lasted.Truncate(time.Second) + shortest, nil
 	}
@@ -126,10 +134,10 @@ func (s *series) shortestRest(hasty *Result) (length time.Duration, err error) {
 		if err != nil {
 			return true
 		}
-		shorter := s.latest.unread()
+		shorter := t.series.latest.unread()
 		shorter.restLimit = lengths[i]
 		var result *Result
-		result, err = s.aside(shorter, untilSettled)
+		result, err = t.series.aside(shorter, untilSettled)
 		return err != nil || result.Verdict != checkers.Holds
 	}
 	first := sort.Search(len(lengths)-1, goesWrong)
