@@ -66,7 +66,7 @@ var neverPreempts = strings.Contains(os.Getenv("GODEBUG"), "asyncpreemptoff")
 // tell the Go scheduler, since that would keep its monitor thread busy. Unlike read and ioctl, ppoll returns when the
 // scheduler wants to preempt this goroutine.
 func (b *bell) await(fd int) bool {
-	const readable = 1
+	const readable, failed = 1, 8 // POLLIN and POLLERR
 	wanted := [2]struct {
 		fd               int32
 		events, happened int16
@@ -81,7 +81,8 @@ func (b *bell) await(fd int) bool {
 	}
 	n, _, errno := syscall.RawSyscall6(syscall.SYS_PPOLL,
 		uintptr(unsafe.Pointer(&wanted)), 1, uintptr(unsafe.Pointer(moment)), 0, 0, 0)
-	for n == 0 || errno == syscall.EINTR {
+	// A listener also reports an error if a signal arrives while the child has its lock. That child is alive.
+	for n == 0 || errno == syscall.EINTR || wanted[0].happened == failed {
 		n, _, errno = syscall.Syscall6(syscall.SYS_PPOLL, uintptr(unsafe.Pointer(&wanted)), count, 0, 0, 0, 0)
 	}
 	return wanted[0].happened&readable != 0
