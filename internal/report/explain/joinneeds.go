@@ -45,8 +45,24 @@ var kindOfDomain = map[string]faultkind.ID{
 	"network damage":              faultkind.Corrupt,
 	"disk read failure":           faultkind.ReadError,
 	"disk write failure":          faultkind.WriteError,
-	"disk sync failure":           faultkind.SyncFailure,
+	"disk metadata failure":       faultkind.WriteError,
+	"disk ignored sync":           faultkind.SyncIgnored,
+	"disk bit rot":                faultkind.BitRot,
+	"disk rotten bit":             faultkind.BitRot,
+	"disk unreadable sector":      faultkind.Unreadable,
+	"disk misdirected write":      faultkind.Misdirect,
+	"disk misdirected sector":     faultkind.Misdirect,
 	"buggify":                     faultkind.Buggify,
+
+	// Whether a sync fails, and what then becomes of its pages.
+	"disk sync failure":      faultkind.SyncFailure,
+	"disk failed pages":      faultkind.SyncFailure,
+	"disk failed size":       faultkind.SyncFailure,
+	"disk failed truncation": faultkind.SyncFailure,
+	"disk rewritten page":    faultkind.SyncFailure,
+	"disk unreadable page":   faultkind.SyncFailure,
+	"disk eviction":          faultkind.SyncFailure,
+	"disk ignored advice":    faultkind.SyncFailure,
 }
 
 // kindChosenBy returns the kind of fault that the choice which a neighbor lacks belongs to, or "".
