@@ -114,6 +114,12 @@ func TestListWithAnotherViolationIsNoFix(t *testing.T) {
 	if !replay.OnlyListFails() {
 		t.Errorf("got %s", replay.Conclusion())
 	}
+
+	// The search near the file finds that failure too, but an exact replay makes no search.
+	exact, err := replayer.Exact(t.Context(), repro, s, false)
+	if err != nil || !exact.OnlyListFails() {
+		t.Errorf("an exact replay gives %+v, %v", exact, err)
+	}
 }
 
 func TestListThatFailsWithoutTheInjectedBugIsTheResult(t *testing.T) {
