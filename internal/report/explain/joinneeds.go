@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/core/faultkind"
 	"seedbed.example/internal/run/faults"
+	"seedbed.example/sim"
 )
 
 // An effect is what a needed fault does, if one entry of a plan can do that several times.
@@ -34,6 +35,7 @@ var relations = []func(a, b need) bool{
 }
 
 // kindOfDomain has the choices that decide whether, or how hard, an entry of a plan strikes one message or one call.
+// Those of disks are in [diskChoices].
 var kindOfDomain = map[string]faultkind.ID{
 	"network loss":                faultkind.Loss,
 	"network delay":               faultkind.Delay,
@@ -43,36 +45,38 @@ var kindOfDomain = map[string]faultkind.ID{
 	"network reorder of the copy": faultkind.Reorder,
 	"network corruption":          faultkind.Corrupt,
 	"network damage":              faultkind.Corrupt,
-	"disk read failure":           faultkind.ReadError,
-	"disk write failure":          faultkind.WriteError,
-	"disk metadata failure":       faultkind.WriteError,
-	"disk ignored sync":           faultkind.SyncIgnored,
-	"disk bit rot":                faultkind.BitRot,
-	"disk rotten bit":             faultkind.BitRot,
-	"disk unreadable sector":      faultkind.Unreadable,
-	"disk misdirected write":      faultkind.Misdirect,
-	"disk misdirected sector":     faultkind.Misdirect,
 	"buggify":                     faultkind.Buggify,
-
-	// Whether a sync fails, and what then becomes of its pages.
-	"disk sync failure":      faultkind.SyncFailure,
-	"disk failed pages":      faultkind.SyncFailure,
-	"disk failed size":       faultkind.SyncFailure,
-	"disk failed truncation": faultkind.SyncFailure,
-	"disk rewritten page":    faultkind.SyncFailure,
-	"disk unreadable page":   faultkind.SyncFailure,
-	"disk eviction":          faultkind.SyncFailure,
-	"disk ignored advice":    faultkind.SyncFailure,
 }
 
-// kindChosenBy returns the kind of fault that the choice which a neighbor lacks belongs to, or "".
-func (fr *frame) kindChosenBy(n Neighbor) faultkind.ID {
+// A chosen says which entries of a plan can have offered a choice.
+type chosen struct {
+	kind faultkind.ID // of the fault whose single effect the choice decides; "" if there is none
+	disk sim.NodeID   // the server on whose disk it does that, or 0
+}
+
+// chosenBy describes the choice that a neighbor lacks. It returns the zero value if the neighbor lacks something else.
+func (fr *frame) chosenBy(n Neighbor) chosen {
 	for _, o := range fr.result.Config.Overrides {
-		if kindOfDomain[o.Domain] != "" && NameChoice(fr.result, o.Key) == n.Without {
-			return kindOfDomain[o.Domain]
+		c := chosen{kind: kindOfDomain[o.Domain]}
+		ofDisk, isOfDisk := diskChoices[o.Domain]
+		if isOfDisk {
+			c.kind = ofDisk.kind
+			c.disk, _ = fileOf(fr.result.World, o.Key)
+		}
+		if c.kind != "" && NameChoice(fr.result, o.Key) == n.Without {
+			return c
 		}
 	}
-	return ""
+	return chosen{}
+}
+
+// isOfferedBy reports whether a fault is of the kind of a choice, and can strike the disk that the choice is about.
+func (c chosen) isOfferedBy(f faults.Fault) bool {
+	if c.kind == "" || f == nil || !faults.Causes(f, c.kind) {
+		return false
+	}
+	victims := faults.VictimsOf(f) // if it names none, it can strike any
+	return c.disk == 0 || len(victims) == 0 || slices.Contains(victims, c.disk)
 }
 
 // withEffects makes a fault of each need, except that a choice is a part of the entry that has offered it. A rule that delays
@@ -83,7 +87,7 @@ func withEffects(needs []need) (joined [][]need) {
 	for i, n := range needs {
 		for j, rule := range slices.Backward(needs) {
 			hasBegun := n.at < 0 || rule.at <= n.at
-			if n.chosen != "" && rule.entry != nil && hasBegun && faults.Causes(rule.entry, n.chosen) {
+			if hasBegun && n.chosen.isOfferedBy(rule.entry) {
 				effects[j], isPart[i] = append(effects[j], n), true
 				break
 			}

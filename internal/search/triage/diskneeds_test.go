@@ -79,6 +79,46 @@ func TestRuleOfADiskAndTheCallsThatItStrikesAreOneFault(t *testing.T) {
 	}
 }
 
+func TestChoiceOfADiskIsAPartOfTheRuleForThatDisk(t *testing.T) {
+	names := []string{"store", "store 2"} // one begins with the other
+	s := runner.New("mirrors", func(w *sim.World) runner.Setup {
+		failures := 0
+		for _, name := range names {
+			w.Serve(name, func(p *sim.Process) {
+				file, _ := p.Disk().Create("my data")
+				p.Sleep(time.Second)
+				if _, err := file.Write([]byte("x")); err != nil {
+					failures++
+				}
+				p.Always("one copy is written", failures < len(names))
+			})
+		}
+		w.Go("client 1", func(p *sim.Process) { p.Sleep(2 * time.Second) })
+		return runner.Setup{Faults: "all"}
+	})
+	config := runner.Config{Choices: choice.Mode{Benign: true}, Record: true}
+	for i, name := range names {
+		rule := faults.WriteError{Node: sim.NodeID(i + 1), Rate: choice.Always / 2}
+		config.Plan = append(config.Plan, faults.Entry{At: time.Duration(i+1) * time.Millisecond, Fault: rule})
+		key := choice.Key{Domain: "disk write failure", Subject: name + " my data"}
+		config.Overrides = append(config.Overrides, choice.Override{Key: key, Value: uint64(choice.Always) - 1})
+	}
+	r, err := s.Run(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	needs := explain.Run(r, triage.Neighbors(t.Context(), s, r)...).Needs
+	if len(needs.Faults) != len(names) {
+		t.Fatalf("want a fault for each disk of a run that is %v:\n%v", r.Verdict, needs)
+	}
+	for i, name := range names {
+		rule, effect, _ := strings.Cut(needs.Faults[i].Text, "\n")
+		if !strings.Contains(rule, "on "+name+" with") || effect != "a failed write to “my data” on "+name+" (choice #0)" {
+			t.Errorf("want the rule for %s and its failed write:\n%v", name, needs)
+		}
+	}
+}
+
 // runWithChoicesOfDisks returns a recorded run in which only the faults of disks are decided as a seed decides them.
 func runWithChoicesOfDisks(t *testing.T, seed uint64, plan faults.Plan) *runner.Result {
 	t.Helper()
