@@ -53,3 +53,16 @@ func importersBelow(all map[string]*build.Package, dir string) map[string]string
 	}
 	return importers
 }
+
+// A test inside a package makes Go compile that package again, with all that its external tests import and that imports it.
+// For the runner, that is a twentieth of the time of go test ./... with empty caches.
+func TestOrdinaryTestsOfLargePackagesAreExternal(t *testing.T) {
+	all := packages(t)
+	for _, dir := range []string{
+		"internal/report/explain", "internal/report/runpage", "internal/run/faults", "internal/run/runner", "internal/search/stepshrinker",
+	} {
+		if inside := all[dir].TestGoFiles; len(inside) > 0 {
+			t.Errorf("%s has %v inside the package: make them external, or give them the build tags long || slow", dir, inside)
+		}
+	}
+}

@@ -190,3 +190,24 @@ func TestNoGuessHasAnEffectThatTheSetupExcludes(t *testing.T) {
 		t.Errorf("only %d guesses have changed a run", guessed)
 	}
 }
+
+func TestEveryListGivesAWholeRunThatTheSetupAllows(t *testing.T) {
+	seen := make(map[string]bool)
+	rapid.Check(t, func(t *rapid.T) {
+		a := audit{setup: drawSetup(t), ordered: rapid.Bool().Draw(t, "ordered"), seen: seen}
+		seed := rapid.Uint64().Draw(t, "seed")
+		observed := a.run(t, seed, &steplist.List{Observe: true})
+		for variant := range uint64(8) {
+			list := spectest.Scramble(observed, seed+variant)
+			first, second := a.run(t, seed, list), a.run(t, seed, list)
+			if first.Hash != second.Hash {
+				t.Fatal("two runs of one list differ")
+			}
+		}
+	})
+	for _, kind := range []string{"loss", "duplicate", "delay", "reordering", "pause", "crash"} {
+		if !seen[kind] {
+			t.Errorf("no list has caused a %s", kind)
+		}
+	}
+}
