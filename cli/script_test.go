@@ -7,6 +7,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"seedbed.example/internal/base/garbage"
 	"seedbed.example/internal/dev/scripttest"
 	"seedbed.example/scenarios/builtin"
 )
@@ -14,6 +15,7 @@ import (
 const storedRepros = "../internal/search/explore/testdata/repros"
 
 func TestMain(m *testing.M) {
+	garbage.CollectRarely() // as a hunt does
 	testscript.Main(m, map[string]func(){
 		"seedbed": func() { Main(builtin.All()...) },
 		"depot":   func() { Main(depotScenarios()...) },
