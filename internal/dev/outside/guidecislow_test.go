@@ -14,8 +14,8 @@ import (
 
 func TestSlowFirstFleet(t *testing.T) {
 	_, fleet := partsOfGuideToCI(t)
-	const seeds = "50000" // enough for the second process to join in time
-	p := pageOf(t, "docs/guides/ci.md", strings.ReplaceAll(fleet, "1000000", seeds))
+	const seedsOfPage, seeds = "1000000", "50000"
+	p := pageOf(t, "docs/guides/ci.md", fleet)
 	dir := ownRegister(t)
 	write(t, filepath.Join(dir, "fleet_test.go"), "package register\n\n"+only(t, p.code(), 1)[0])
 	for _, command := range []string{"go mod edit *", "go mod tidy", "go test -c *"} {
@@ -23,7 +23,8 @@ func TestSlowFirstFleet(t *testing.T) {
 	}
 
 	// The embedded server keeps its hunts in the cache, and would resume one that was interrupted.
-	settings := "export XDG_CACHE_HOME=$PWD/cache; " + p.take(t, "export *") + "; "
+	settings := "export XDG_CACHE_HOME=$PWD/cache; " +
+		p.bounded(t, "export *", seedsOfPage, seeds, "those are enough for the second process to join in time") + "; "
 	serve := p.bounded(t, "SEEDBED_FLEET=embedded*", ":4222", ":0", "the port may be in use")
 	first := shell(t.Context(), dir, settings+serve+" 2>&1")
 	pipe, err := first.StdoutPipe()
@@ -61,7 +62,7 @@ func TestSlowFirstFleet(t *testing.T) {
 		t.Fatalf("%v\n%s", err, &printed)
 	}
 	p.shows(t, "can take part", printed.String())
-	p.shows(t, "seeds hold", printed.String())
+	p.shows(t, "seeds hold", strings.ReplaceAll(printed.String(), seeds+" seeds", seedsOfPage+" seeds"))
 
 	if err := second.Wait(); err != nil || !strings.Contains(joined.String(), seeds+" seeds hold") {
 		t.Errorf("the second process has ended with %v:\n%s", err, &joined)

@@ -5,6 +5,7 @@ package outside
 import (
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -15,31 +16,35 @@ func TestFailuresGuide(t *testing.T) {
 	dir := registerModule(t)
 	useNetworkFaults(t, dir)
 
-	p.take(t, "SEEDBED_SEED=* go test *") // TestProtocolGuide runs the same line
 	report := p.run(t, dir, "go test", 1)
-	for _, block := range []string{"seed 21 failed", "How it happened:", "Run again:"} {
+	for _, block := range []string{"linearizability: ", "How it happened:", "Run again:"} {
 		p.shows(t, block, report)
 	}
+	p.take(t, "SEEDBED_SEED=* go test *") // TestProtocolGuide runs the same line
+	step, value := duplicateWrite(t, report)
+	literal := regexp.QuoteMeta(value)
 	p.run(t, dir, "go test", 1, "still fails", "No new seeds were run")
 	p.run(t, dir, "seedbed replay *", 1, "still fails")
-	p.run(t, dir, "SEEDBED_GREP=* go test", 1, `"1\.1" is in \d+ steps`)
+	p.shows(t, "SEEDBED_GREP=", "SEEDBED_GREP="+value+" go test") // the guide follows the value of the report
+	p.run(t, dir, "SEEDBED_GREP=* go test", 1, `"`+literal+`" is in \d+ steps`)
 	p.run(t, dir, "go test -artifacts", 1, `Page: .*/_artifacts/.*\.html`)
 	p.run(t, dir, "SEEDBED_TRACE=* go test", 1)
 	run(t, dir, "cat trace.txt", 0, "(?i)sync")
 	p.run(t, dir, "SEEDBED_DISKS=* go test", 1)
-	run(t, dir, "cat disks/server/end/value", 0, `^1\.1$`)
+	run(t, dir, "cat disks/server/end/value", 0, "^"+literal+"$")
 	p.run(t, dir, "SEEDBED_IGNORE=* go test", 0, `seeds that fail as SEEDBED_IGNORE says: \d`)
 
 	p.run(t, dir, "SEEDBED_REPLAY=* go test *", 1, "It is the run that was saved")
 	p.take(t, "SEEDBED_WRITE_TEST=*") // TestScriptsGuide runs it
 	p.take(t, "seedbed serve *")      // the tests in a browser run it
 
-	// Delve stops where the server gets the first write of the report for the second time.
+	// Delve stops where the server gets a write of the report for the second time.
 	run(t, dir, installDelve, 0)
 	debug := lineOf(t, report, "Debug")
-	inDelve(t, dir, strings.Replace(debug, "SEEDBED_DEBUG=11", "SEEDBED_DEBUG=7", 1), "next\nprint in\n", 1, `Value: "1\.1"`)
+	atDuplicate := regexp.MustCompile(`DEBUG=\d+`).ReplaceAllString(debug, "DEBUG="+step)
+	inDelve(t, dir, atDuplicate, "next\nprint in\n", 1, `Value: "`+literal+`"`)
 	// The last step is that of a client of the workload, whose code is Seedbed's.
-	p.take(t, "SEEDBED_DEBUG=11 *")
+	p.take(t, "SEEDBED_DEBUG=*")
 	inDelve(t, dir, debug, "", 1, "hardcoded-breakpoint")
 
 	// The register is no program. TestMachines runs this command.
@@ -65,6 +70,16 @@ func TestFailuresGuide(t *testing.T) {
 	}
 	run(t, dir, "git bisect start HEAD HEAD~4", 0)
 	p.run(t, dir, "git bisect run *", 0, `(?s)is the first bad commit.*Commit 3`)
+}
+
+// duplicateWrite returns the step of a report in which the server gets a write for the second time, and its value.
+func duplicateWrite(t *testing.T, report string) (step, value string) {
+	duplicate := regexp.MustCompile(`(\d+) +\S+ +server receives Input \(write "(\S+)"\).*\(a duplicate`)
+	found := duplicate.FindStringSubmatch(report)
+	if found == nil {
+		t.Fatalf("the server receives no duplicate of a write:\n%s", report)
+	}
+	return found[1], found[2]
 }
 
 // registerModule returns a new directory with that module, for the guides that continue from there.

@@ -27,7 +27,7 @@ func TestProtocolGuide(t *testing.T) {
 		p.run(t, dir, "go test", 0, "ok")
 
 		useNetworkFaults(t, dir)
-		p.shows(t, "seed 21 failed", p.run(t, dir, "go test", 1))
+		p.shows(t, "Shrunk from", p.run(t, dir, "go test", 1))
 		p.run(t, dir, "go test", 1, "repro.json")
 		run(t, dir, "rm -r testdata", 0)
 		p.run(t, dir, "SEEDBED_SEED=* go test *", 1, "linearizability")

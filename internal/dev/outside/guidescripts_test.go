@@ -15,9 +15,9 @@ func TestScriptsGuide(t *testing.T) {
 	p.run(t, dir, "go doc *", 0, "never skips a call")
 
 	useNetworkFaults(t, dir)
-	run(t, dir, "go test", 1, "As a test: ")
+	p.shows(t, "SEEDBED_WRITE_TEST=", run(t, dir, "go test", 1, "As a test: "))
 	p.run(t, dir, "SEEDBED_WRITE_TEST=*", 0, "is written")
-	run(t, dir, "go test -run TestRegisterLinearizability21", 1, "the script fails", "linearizability: client 1 read")
+	run(t, dir, "go test -run TestRegisterLinearizability", 1, "the script fails", `linearizability: client \d+ read`)
 
 	const head = `package register
 import ("testing"; "seedbed.example/sim"; "seedbed.example/sim/history"; "seedbed.example/simtest")

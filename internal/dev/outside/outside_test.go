@@ -18,16 +18,19 @@ import (
 	"time"
 )
 
-// home has the copy, the modules and the installed commands.
-var home string
+var (
+	checkout string // the repository itself, which only -rewrite changes
+	home     string // has the copy, the modules and the installed commands
+)
 
 func clone() string { return filepath.Join(home, "seedbed") }
 
 func TestMain(m *testing.M) {
-	checkout, err := filepath.Abs("../../..")
+	root, err := filepath.Abs("../../..")
 	if err != nil {
 		log.Fatal(err)
 	}
+	checkout = root
 	path, reservation, err := reserveHome(checkout)
 	if err != nil {
 		log.Fatal(err)

@@ -110,26 +110,3 @@ func (p *page) code() (blocks []string) {
 	}
 	return blocks
 }
-
-// shows checks that an output has each line of the indented block of the page that has a text. Real durations and
-// rates may differ, and "..." stands for any lines, or for the rest of one.
-func (p *page) shows(t *testing.T, text, output string) {
-	t.Helper()
-	blocks := regexp.MustCompile(`(?m)(^    .*\n+)+`).FindAllString(p.text, -1)
-	i := slices.IndexFunc(blocks, func(block string) bool { return strings.Contains(block, text) })
-	if i < 0 {
-		t.Fatalf("%s shows no output with %q", p.name, text)
-	}
-	measured := regexp.MustCompile(`( in | and |\()[\d.,]+(m?s|µs| runs/s)`)
-	plain := func(s string) string { return strings.Join(strings.Fields(measured.ReplaceAllString(s, "")), " ") }
-	all := plain(output)
-	var missing []string
-	for line := range strings.Lines(blocks[i]) {
-		if line = strings.TrimSuffix(plain(line), "..."); !strings.Contains(all, line) {
-			missing = append(missing, line)
-		}
-	}
-	if len(missing) > 0 { // the test goes on, since one change of the output often outdates several blocks
-		t.Errorf("%s shows lines that the command does not print:\n%s\nIt prints:\n%s", p.name, strings.Join(missing, "\n"), output)
-	}
-}
