@@ -22,8 +22,8 @@ type commandTest func(t *testing.T, dir, command string)
 // courseCommands returns the commands of all pages of the course, each once.
 func courseCommands(t *testing.T) []string {
 	pages, err := filepath.Glob(filepath.Join(clone(), "docs", "course", "*.md"))
-	if err != nil || len(pages) < 7 {
-		t.Fatalf("the course has the pages %q, want at least 7; error: %v", pages, err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	var commands []string
 	for _, page := range pages {

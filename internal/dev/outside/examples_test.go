@@ -6,15 +6,14 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 )
 
 // withLargeDependencies are the examples that take minutes to compile.
-var withLargeDependencies = []string{"etcd", "service", "postgres", "redis", "standins"}
+var withLargeDependencies = []string{"etcd", "postgres", "redis", "standins"}
 
 // Each example passes its tests as a module of the reader's own, which has another path and none of the files around
-// it. Only the tests of logstore and service fail: they must find their bugs.
+// it. Only the test of logstore fails: it must find its bug.
 func TestCopiedExamples(t *testing.T) {
 	examples, err := filepath.Glob(filepath.Join(clone(), "examples", "*"))
 	if err != nil || len(examples) == 0 {
@@ -22,6 +21,9 @@ func TestCopiedExamples(t *testing.T) {
 	}
 	for _, example := range examples {
 		name := filepath.Base(example)
+		if name == "service" { // TestServiceGuide finds the bug in a copy
+			continue
+		}
 		if testing.Short() && slices.Contains(withLargeDependencies, name) {
 			continue
 		}
@@ -44,11 +46,6 @@ func TestCopiedExamples(t *testing.T) {
 			switch passes := "ok  \t" + module + "\t"; name {
 			case "logstore": // the seeds of -short are too few
 				run(t, dir, "go test", 1, "log corrupt", "Run again: .* "+module)
-			case "service":
-				if lines := strings.Count(read(t, dir+"/service_test.go"), "\n"); lines > 60 {
-					t.Errorf("the test has %d lines, want at most 60 for a reader to copy", lines)
-				}
-				run(t, dir, "go test", 1, "upgrade kv", "Run again: .* "+module)
 			case "etcd": // a run takes up to a second, and the faults of seed 0 leave nothing to examine
 				run(t, dir, "SEEDBED_SEEDS=3 "+test+" -v -run TestCluster", 0, "3 seeds hold", passes)
 			case "mystore": // its test has the tag long

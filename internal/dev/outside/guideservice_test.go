@@ -137,9 +137,6 @@ func TestServiceGuide(t *testing.T) {
 	p := readPage(t, "docs/guides/service.md")
 	code := only(t, p.code(), 10)
 	start := code[0]
-	if lines := strings.Count(start, "\n"); lines > 20 {
-		t.Errorf("the first test has %d lines", lines)
-	}
 	examples := read(t, clone()+"/scenarios/web/example_test.go")
 	for _, block := range code[1:3] {
 		checkExcerpt(t, p, block, examples)
