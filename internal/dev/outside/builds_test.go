@@ -39,7 +39,7 @@ const (
 )
 
 // A test with machines builds itself again. The new binary must be the same test, or there must be an error.
-func TestSecondBuild(t *testing.T) {
+func TestBuildAgainForMachines(t *testing.T) {
 	for name, test := range map[string]struct {
 		script string
 		code   int
@@ -128,7 +128,7 @@ func TestSecondBuild(t *testing.T) {
 	}
 }
 
-func TestSavedScheduleBesideMachines(t *testing.T) {
+func TestBuildWithASavedScheduleBesideMachines(t *testing.T) {
 	dir := program(t, "example.com/p")
 	const test = "go test -count=1 -run 'Holds|Counter' ."
 	run(t, dir, `from=../seedbed/testdata/released/ebdbc4f/schedules
@@ -139,7 +139,7 @@ func TestSavedScheduleBesideMachines(t *testing.T) {
 		`+test, 1, "got 1, want 2", "0.schedule")
 }
 
-func TestPathThatEndsLikeATest(t *testing.T) {
+func TestBuildInAPathThatEndsLikeATest(t *testing.T) {
 	dir := program(t, "example.com/p.test")
 	run(t, dir, "go test -run Fails", 1, fails)
 	run(t, dir, "go run . simulate", 0, "year 2020")

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestSlowCachesChangeOnlyTheTime(t *testing.T) {
+func TestBuildCachesChangeOnlyTheTime(t *testing.T) {
 	top := emptyDirectory(t)
 	run(t, top, `cp -r ../seedbed/internal/dev/outside/testdata/caches module; cd module
 		go mod init example.test/caches

@@ -50,7 +50,7 @@ func recipeFor(command string) (found recipe, slow, ok bool) {
 }
 
 // This also notices a new command that only the tests with the tag "slow" would run.
-func TestEachCommandOfTheCourseHasARecipe(t *testing.T) {
+func TestCourseHasARecipeForEachCommand(t *testing.T) {
 	used := make(map[string]bool)
 	for _, command := range courseCommands(t) {
 		r, _, ok := recipeFor(command)
@@ -66,7 +66,7 @@ func TestEachCommandOfTheCourseHasARecipe(t *testing.T) {
 	}
 }
 
-func TestQuickCommandsOfTheCourse(t *testing.T) { runCourse(t, false) }
+func TestCourseQuickCommands(t *testing.T) { runCourse(t, false) }
 
 // runCourse runs either the quick or the slow commands of the course.
 func runCourse(t *testing.T, slow bool) {

@@ -4,4 +4,4 @@ package outside
 
 import "testing"
 
-func TestSlowCommandsOfTheCourse(t *testing.T) { runCourse(t, true) }
+func TestCourseSlowCommands(t *testing.T) { runCourse(t, true) }

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-func TestSlowFirstFleet(t *testing.T) {
+func TestGuideToCIWithAFleet(t *testing.T) {
 	_, fleet := partsOfGuideToCI(t)
 	const seedsOfPage, seeds = "1000000", "50000"
 	p := pageOf(t, "docs/guides/ci.md", fleet)

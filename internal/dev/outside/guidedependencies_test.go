@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestDependenciesGuide(t *testing.T) {
+func TestServiceGuideToDependencies(t *testing.T) {
 	p := readPage(t, "docs/guides/dependencies.md")
 	code := only(t, p.code(), 11)
 	t.Run("first example", func(t *testing.T) { followFirstExample(t, p, code[:4]) })

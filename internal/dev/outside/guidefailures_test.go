@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestFailuresGuide(t *testing.T) {
+func TestGuideToFailures(t *testing.T) {
 	p := readPage(t, "docs/guides/failures.md")
 	only(t, p.code(), 0)
 	dir := registerModule(t)
@@ -20,7 +20,7 @@ func TestFailuresGuide(t *testing.T) {
 	for _, block := range []string{"linearizability: ", "How it happened:", "Run again:"} {
 		p.shows(t, block, report)
 	}
-	p.take(t, "SEEDBED_SEED=* go test *") // TestProtocolGuide runs the same line
+	p.take(t, "SEEDBED_SEED=* go test *") // TestGuideToProtocols runs the same line
 	step, value := duplicateWrite(t, report)
 	literal := regexp.QuoteMeta(value)
 	p.run(t, dir, "go test", 1, "still fails", "No new seeds were run")
@@ -35,7 +35,7 @@ func TestFailuresGuide(t *testing.T) {
 	p.run(t, dir, "SEEDBED_IGNORE=* go test", 0, `seeds that fail as SEEDBED_IGNORE says: \d`)
 
 	p.run(t, dir, "SEEDBED_REPLAY=* go test *", 1, "It is the run that was saved")
-	p.take(t, "SEEDBED_WRITE_TEST=*") // TestScriptsGuide runs it
+	p.take(t, "SEEDBED_WRITE_TEST=*") // TestGuideToScripts runs it
 	p.take(t, "seedbed serve *")      // the tests in a browser run it
 
 	// Delve stops where the server gets a write of the report for the second time.
@@ -47,7 +47,7 @@ func TestFailuresGuide(t *testing.T) {
 	p.take(t, "SEEDBED_DEBUG=*")
 	inDelve(t, dir, debug, "", 1, "hardcoded-breakpoint")
 
-	// The register is no program. TestMachines runs this command.
+	// The register is no program. TestBuildAsTheReferenceOfMachinesSays runs this command.
 	p.take(t, "go tool simtest")
 
 	// The fix: each call of a client has an address of its own, so a second request from there is a duplicate.

@@ -47,7 +47,7 @@ func TestGuideToExistingTests(t *testing.T) {
 	}
 }
 
-func TestExistingGoTests(t *testing.T) {
+func TestGuideToExistingTestsAndItsReference(t *testing.T) {
 	p := readPage(t, "docs/reference/gotests.md")
 	only(t, p.code(), 0)
 	const wrong = "the sum is 1"

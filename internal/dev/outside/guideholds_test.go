@@ -4,7 +4,7 @@ package outside
 
 import "testing"
 
-func TestHoldsGuide(t *testing.T) {
+func TestGuideToHolds(t *testing.T) {
 	p := readPage(t, "docs/guides/holds.md")
 	only(t, p.code(), 0)
 	dir := registerModule(t)

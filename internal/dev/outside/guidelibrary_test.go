@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestLibraryGuide(t *testing.T) {
+func TestGuideToLibraries(t *testing.T) {
 	p := readPage(t, "docs/guides/library.md")
 	example := filepath.Join(clone(), "integrations/etcdraft/raft37/minimal")
 	source := read(t, example+"/server.go") + read(t, example+"/server_test.go")

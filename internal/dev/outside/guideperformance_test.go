@@ -10,7 +10,7 @@ import (
 const requireSeedbed = "go mod edit -require seedbed.example@v0.0.0 -replace seedbed.example=../seedbed " +
 	"-tool seedbed.example/cmd/simtest"
 
-func TestPerformanceGuide(t *testing.T) {
+func TestGuideToPerformance(t *testing.T) {
 	p := readPage(t, "docs/guides/performance.md")
 	code := only(t, p.code(), 3)
 	t.Run("program", func(t *testing.T) { benchmarkProgram(t, p, code[2]) })

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestProtocolGuide(t *testing.T) {
+func TestGuideToProtocols(t *testing.T) {
 	p := readPage(t, "docs/guides/protocol.md")
 	code := only(t, p.code(), 6)
 	files := []string{"register/register.go", "register/register_test.go", "lease/lease.go", "lease/lease_test.go"}

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestRapidGuide(t *testing.T) {
+func TestGuideToRapid(t *testing.T) {
 	p := readPage(t, "docs/guides/rapid.md")
 	code := only(t, p.code(), 7)
 	if code[0] != read(t, clone()+"/examples/lease/rapid_test.go") {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestScriptsGuide(t *testing.T) {
+func TestGuideToScripts(t *testing.T) {
 	p := readPage(t, "docs/guides/scripts.md")
 	code := only(t, p.code(), 2)
 	checkExcerpt(t, p, code[1], read(t, clone()+"/examples/ledger/script_test.go"))

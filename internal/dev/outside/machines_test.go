@@ -39,7 +39,7 @@ func connect(p *sim.Process) scenarios.Store { return client{p} }
 func get(url string) (string, error) { return send(http.MethodGet, "") }
 `
 
-func TestMachines(t *testing.T) {
+func TestBuildAsTheReferenceOfMachinesSays(t *testing.T) {
 	p := readPage(t, "docs/reference/machines.md")
 	code := only(t, p.code(), 4)
 	checkExcerpt(t, p, code[3], strings.ReplaceAll(read(t, clone()+"/sim/buggify/buggify.go"), "//", ""))

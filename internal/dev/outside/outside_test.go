@@ -3,6 +3,11 @@
 // Package outside tests Seedbed as its users meet it: with the commands of a shell, in a copy of the repository and in
 // modules beside that. It is a module of its own because its builds take minutes. Run it with -count=1, since go test
 // does not know what the commands read.
+//
+// Tests that share their builds have the same prefix, so that they can run as one part of the whole:
+//   - TestREADME and TestGuide follow the README and the guides, apart from the two guides about services.
+//   - TestService compiles services with SQLite or PostgreSQL's driver, and follows those two guides.
+//   - TestBuild compiles machines and programs in many ways, some of which compile the standard library again.
 package outside
 
 import (

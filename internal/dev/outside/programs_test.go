@@ -32,18 +32,18 @@ func TestBuildsOfPrograms(t *testing.T) {
 	}
 }
 
-func TestCoverageOfPrograms(t *testing.T) {
+func TestBuildOfProgramsWithCoverage(t *testing.T) {
 	run(t, programs(t), "go test -run Good -coverpkg=./... -coverprofile=out . && go tool cover -func=out", 0,
 		`coverage: \d\d\.\d% of statements in ./...`, `Add\s+100.0%`, `Fail\s+0.0%`, `main\s+[1-9]\d\.\d%`)
 }
 
-func TestRacesOfPrograms(t *testing.T) {
+func TestBuildOfProgramsWithTheRaceDetector(t *testing.T) {
 	dir := programs(t)
 	run(t, dir, "go test -race -run Good", 0)
 	run(t, dir, "go test -race -run Race", 1, "api1 has a data race", `(?s)counter.go:\d+.*Previous write.*counter.go:\d+`)
 }
 
-func TestDebuggingAProgram(t *testing.T) {
+func TestBuildOfAProgramForDebugging(t *testing.T) {
 	dir := programs(t)
 	run(t, dir, "go install github.com/go-delve/delve/cmd/dlv@v1.27.2", 0)
 	run(t, dir, "go test -run Panic >report || true; cat report", 0, "api1 .* panicked: on purpose", "version unnamed plain")

@@ -36,7 +36,7 @@ func scriptsOfWorkflow(page string) (scripts []string) {
 
 // Each step runs as on a new runner: without the clone, and with empty caches of Seedbed and of modules. Only GOCACHE
 // is inherited, since filling it takes minutes.
-func TestSlowWorkflowFindsTheBugOfLogstore(t *testing.T) {
+func TestGuideToCIWorkflowFindsTheBugOfLogstore(t *testing.T) {
 	scripts := scriptsOfWorkflow(read(t, clone()+"/docs/guides/ci.md"))
 	if len(scripts) != 2 {
 		t.Fatalf("the workflow has the scripts %q, want one for each change and one for each night", scripts)
