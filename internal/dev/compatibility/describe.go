@@ -21,8 +21,8 @@ func Releases(t *testing.T, root string) []string {
 	return strings.Fields(string(text))
 }
 
-// latest returns the released commit whose interface is promised.
-func latest(t *testing.T, root string) string {
+// Latest returns the released commit whose interface is promised.
+func Latest(t *testing.T, root string) string {
 	t.Helper()
 	releases := Releases(t, root)
 	return releases[len(releases)-1]
@@ -31,7 +31,7 @@ func latest(t *testing.T, root string) string {
 // description returns the path of a file that describes a part of the latest release's interface, with a fact in each line.
 func description(t *testing.T, root, name string) string {
 	t.Helper()
-	return filepath.Join(root, "testdata", "released", latest(t, root), "interface", name)
+	return filepath.Join(root, "testdata", "released", Latest(t, root), "interface", name)
 }
 
 // Promised returns the facts of the description with a name, such as "flags.txt".
@@ -86,6 +86,10 @@ func Fields(t *testing.T, command, output string) (facts []string) {
 			}
 		case map[string]any:
 			kind = "object"
+			// The fields of a fault depend on its kind, and so on what a search has drawn. The frozen plans guard them.
+			if strings.HasSuffix(path, ".plan[]") || strings.HasSuffix(path, ".notInjected[]") {
+				break
+			}
 			keysAreData := strings.HasSuffix(path, ".injected") || strings.HasSuffix(path, ".detections")
 			for name, field := range value {
 				if keysAreData {

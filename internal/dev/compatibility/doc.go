@@ -1,3 +1,3 @@
 // Package compatibility tests the promises of docs/reference/compatibility.md: what the latest release has documented keeps
-// working, and what any release has stored keeps opening. The documented API is compared by .ci/compatibility.
+// working, and what any release has stored keeps opening.
 package compatibility

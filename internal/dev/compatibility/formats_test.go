@@ -20,6 +20,7 @@ import (
 	seedbedmodule "seedbed.example/internal/base/module"
 	"seedbed.example/internal/dev/compatibility"
 	"seedbed.example/internal/dev/historytest"
+	"seedbed.example/internal/gotest/schedules"
 	"seedbed.example/internal/histories/historyfile"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/search/store"
@@ -52,6 +53,9 @@ func checkRepro(t *testing.T, text []byte) {
 	stored := decode(t, seedbedmodule.Translate(text)).(map[string]any)
 	delete(stored, "seedbed-repro") // it may be written in a later version
 	delete(stored, "search")        // it has figures about the search that has found the run, so the reader drops it
+	if v, ok := stored["violation"].(map[string]any); ok && v["kind"] == "sync.(*WaitGroup).Go.func1.1" {
+		delete(v, "kind") // it does not name the function that has panicked, so the reader drops it
+	}
 	checkWhole(t, "", stored, decode(t, written.Bytes()))
 }
 
@@ -315,6 +319,21 @@ func openFindings(t *testing.T, dir string) {
 // sameRuns matches a schedule that was found with today's scheduling points.
 var sameRuns = regexp.MustCompile(`^version [6-9]`)
 
+// originLines matches the lines in which a schedule says since version 8 where it was saved.
+var originLines = regexp.MustCompile(`(?m)^platform (.*)\nsources (.*)$`)
+
+// checkOrigin checks that those lines are read. A run of the schedule does not show that, since it fails without them too.
+func checkOrigin(t *testing.T, file string) {
+	stored := originLines.FindStringSubmatch(string(read(t, file)))
+	if stored == nil {
+		return
+	}
+	got := schedules.OriginOf(file)
+	if got.Platform != stored[1] || got.Sources != stored[2] {
+		t.Errorf("%s has the origin %+v, want:\n%s", file, got, stored[0])
+	}
+}
+
 // runSchedules checks that each test of a directory fails with its schedule, and passes without it. An older schedule may
 // need the search that renews it.
 func runSchedules(t *testing.T, dir string) {
@@ -341,6 +360,7 @@ func runSchedules(t *testing.T, dir string) {
 	work := copyOf(t, dir)
 	out, _ := seedbed(t, work, 1, "test", "-vet=off", "-count=1", ".")
 	for _, file := range saved {
+		checkOrigin(t, file)
 		test := filepath.Base(filepath.Dir(file))
 		contains(t, out, "--- FAIL: "+test, failures[test])
 		atOnce := "schedule: testdata/seedbed/" + test + "/" + filepath.Base(file)

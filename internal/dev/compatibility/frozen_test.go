@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -63,7 +64,8 @@ var openers = []opener{
 	{`(live/register)/(value|\.seedbed-live/version)`, serveRegister},
 	{`(live/raft)/(wal|snapshot|\.seedbed-live/version)`, serveRaft},
 	{`(fleet)/(findings\.json|streams/KV_seedbed-(findings|pieces)/.*)`, openFindings},
-	{`(interface/api\.txt)`, testedBy(".ci/compatibility")},
+	{`(interface/(api|signatures)\.txt)`, testedBy("internal/dev/compatibility/api_test.go")},
+	{`(interface/formats\.txt)`, testedBy("internal/dev/compatibility/versions_test.go")},
 	{`(interface/flags\.txt)`, testedBy("cli/compatibility_test.go")},
 	{`(interface/fleet\.txt)`, testedBy("fleet/compatibility_test.go")},
 	{`(interface/schema\.txt)`, testedBy("internal/dev/reference/schema_test.go")},
@@ -138,6 +140,31 @@ func TestFrozenFilesAreUnchangedAndStoredOnce(t *testing.T) {
 	for name, sum := range sums {
 		if stored[sum] == "" {
 			t.Errorf("%s is gone: restore it, because users have files like it", name)
+		}
+	}
+}
+
+// A frozen file could be changed or removed together with its line in the list. Only the history of the list shows that.
+func TestCommittedChecksumsRemain(t *testing.T) {
+	history := exec.CommandContext(t.Context(), "git", "log", "--format=", "--patch", "--no-color", "--", "testdata/released.sha256")
+	history.Dir = root
+	patches, _ := run(t, history, 0)
+	added := regexp.MustCompile(`(?m)^\+(\w{64})  testdata/released/(.*)$`).FindAllStringSubmatch(patches, -1)
+	if len(added) == 0 {
+		t.Fatal("no commit has added a checksum to testdata/released.sha256")
+	}
+	first := make(map[string]string)
+	for _, line := range added { // the newest commit comes first, so the oldest checksum of a name stays
+		first[line[2]] = line[1]
+	}
+
+	sums := compatibility.Checksums(t, root)
+	for name, sum := range first {
+		// The description of an interface is no stored data, and goes when a later release has its own.
+		commit, below, _ := strings.Cut(name, "/")
+		replaced := strings.HasPrefix(below, "interface/") && commit != compatibility.Latest(t, root)
+		if !replaced && sums[name] != sum {
+			t.Errorf("%s was committed with the checksum %s: restore the file and its line", name, sum)
 		}
 	}
 }

@@ -22,7 +22,7 @@ func replayServiceInputs(t *testing.T, dir string) {
 		return
 	}
 	program := filepath.Join(t.TempDir(), "frozen.test")
-	build := simtestCommand(t, dir, "-c", "-o", program, ".")
+	build := simtestCommand(t, moduleWithTests(t, dir), "-c", "-o", program, ".")
 	run(t, build, 0)
 
 	checkInputs(t, dir, program)

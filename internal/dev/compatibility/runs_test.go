@@ -143,7 +143,7 @@ func replayPrograms(t *testing.T, dir string) {
 		stillFails = " still fails"
 	}
 
-	test := simtestCommand(t, dir, append(args, ".")...)
+	test := simtestCommand(t, moduleWithTests(t, dir), append(args, ".")...)
 	events, _ := run(t, test, 1)
 	printed := make(map[string]string) // by each test, with its subtests
 	for line := range strings.Lines(events) {
@@ -164,10 +164,10 @@ func replayPrograms(t *testing.T, dir string) {
 	}
 }
 
-// simtestCommand returns go tool simtest for the tests of a frozen directory.
-func simtestCommand(t *testing.T, dir string, args ...string) *exec.Cmd {
+// simtestCommand returns go tool simtest for the tests of a module.
+func simtestCommand(t *testing.T, module string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(t.Context(), "go", append([]string{"tool", "simtest"}, args...)...)
-	c.Dir = moduleWithTests(t, dir)
+	c.Dir = module
 	// The go command that runs this test is the first in PATH. It must not download another one.
 	c.Env = append(os.Environ(), "GOTOOLCHAIN=local", "CGO_ENABLED=0")
 	return c

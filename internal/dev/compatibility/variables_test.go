@@ -42,6 +42,7 @@ func TestVariablesRemain(t *testing.T) {
 		{"SEEDBED_FROM", "7", "seven"},
 		{"SEEDBED_SEEDS", "3", "0"},
 		{"SEEDBED_FOR", "200ms", "long"},
+		{"SEEDBED_SHRINK_FOR", "200ms", "long"},
 		{"SEEDBED_SET", "clients=2 operations=10", "clients"},
 		{"SEEDBED_IGNORE", "^liveness: ", "("},
 		{"SEEDBED_STRATEGY", "pct", "luck"},
@@ -74,6 +75,8 @@ func TestVariablesRemain(t *testing.T) {
 	contains(t, string(read(t, filepath.Join(dir, "trace.jsonl"))), `"kind":"boot"`)
 	saved := savedFailures(t, dir)[0]
 	contains(t, test(1, fails, "SEEDBED_REPLAY="+saved), "nothing is stored")
+	contains(t, test(1, fails, "SEEDBED_REPLAY="+saved, "SEEDBED_GREP=nowhere"), `"nowhere"`)
+	names = append(names, "SEEDBED_GREP")
 	contains(t, test(1, "SEEDBED_REPLAY=missing.repro.json"), "missing.repro.json")
 	// The tests of simtest write a test with this one, which takes the source of their package.
 	contains(t, test(1, "SEEDBED_WRITE_TEST=written_test.go"), "SEEDBED_WRITE_TEST", "SEEDBED_REPLAY")

@@ -25,7 +25,7 @@ import (
 func TestReleasedReprosShowTheirViolations(t *testing.T) {
 	for commit, want := range map[string]struct{ files, translated int }{
 		"bfadf2d": {51, 11}, "ebdbc4f": {103, 0}, "723366e1": {3, 0}, "012e048a": {2, 0}, "dad4cc11": {1, 0},
-		"cda66467": {6, 0}, "bc56e20e": {6, 0}, "435a3a63": {4, 0}, "bb312361": {6, 0},
+		"cda66467": {6, 0}, "bc56e20e": {6, 0}, "435a3a63": {4, 0}, "bb312361": {6, 0}, "1e8e3392": {4, 0},
 	} {
 		paths, err := filepath.Glob(compatibility.Unpack(t, "../../..", commit+"/repros") + "/*.repro.json")
 		if err != nil || len(paths) != want.files {

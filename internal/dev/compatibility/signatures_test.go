@@ -1,89 +1,51 @@
-// Command signatures prints what code that uses some names of the module in a directory depends on. Its input has one name
-// in each line, such as sim/faults.Crash.Nodes. A change is compatible with that code if no line of the output is lost.
-//
-//	go run ./internal/dev/signatures . < testdata/released/bb312361/interface/api.txt
-//
-// Unlike apidiff, it knows a type by its public name, also if that has become an alias of an internal type.
-package main
+//go:build long || slow
+
+package compatibility_test
 
 import (
-	"fmt"
 	"go/types"
-	"io"
-	"log"
-	"os"
 	"regexp"
 	"strings"
-
-	"golang.org/x/tools/go/packages"
 )
 
-func main() {
-	log.SetFlags(0)
-	if len(os.Args) != 2 {
-		log.Fatal("usage: signatures DIRECTORY < NAMES")
-	}
-	input, err := io.ReadAll(os.Stdin)
-	if err != nil {
-		log.Fatal(err)
-	}
-	lines, err := signatures(os.Args[1], strings.Fields(string(input)))
-	if err != nil {
-		log.Fatal(err)
-	}
-	fmt.Println(strings.Join(lines, "\n"))
-}
-
-// An api is the public packages of a module.
+// An api is the public packages of a module. Unlike apidiff, it knows a type by its public name, also if that has become
+// an alias of an internal type.
 type api struct {
+	prefix   string                    // the path of the module, with a slash
 	packages map[string]*types.Package // by their directories
 	public   map[string]string         // the names of aliases, by those of the internal types that they stand for
 }
 
-func signatures(dir string, names []string) (lines []string, err error) {
-	var patterns []string
-	for _, name := range names {
-		directory, _, _ := strings.Cut(name, ".")
-		patterns = append(patterns, "./"+directory)
+func newAPI(module string, packages []*types.Package) *api {
+	a := &api{prefix: module + "/", packages: make(map[string]*types.Package), public: make(map[string]string)}
+	for _, p := range packages {
+		a.packages[strings.TrimPrefix(p.Path(), a.prefix)] = p
+		for _, name := range p.Scope().Names() {
+			alias, ok := p.Scope().Lookup(name).Type().(*types.Alias)
+			if !ok || alias.Obj().Name() != name || !alias.Obj().Exported() {
+				continue
+			}
+			if target, ok := types.Unalias(alias).(*types.Named); ok {
+				a.public[target.Obj().Pkg().Path()+"."+target.Obj().Name()] = p.Path() + "." + name
+			}
+		}
 	}
-	a, err := load(dir, patterns)
-	if err != nil {
-		return nil, err
-	}
+	return a
+}
+
+// signatures returns what code depends on that uses some names, such as sim/faults.Crash.Nodes. A change is compatible
+// with that code if none of these lines is lost.
+func (a *api) signatures(names []string) (lines []string) {
 	for _, name := range names {
 		for _, fact := range a.describe(name) {
 			lines = append(lines, name+": "+fact)
 		}
 	}
-	return lines, nil
+	return lines
 }
 
-func load(dir string, patterns []string) (*api, error) {
-	// With NeedDeps the types come from the source, so nothing is compiled.
-	const mode = packages.NeedName | packages.NeedModule | packages.NeedTypes | packages.NeedImports | packages.NeedDeps |
-		packages.NeedSyntax
-	loaded, err := packages.Load(&packages.Config{Mode: mode, Dir: dir}, patterns...)
-	if err != nil {
-		return nil, err
-	}
-	a := &api{packages: make(map[string]*types.Package), public: make(map[string]string)}
-	for _, p := range loaded {
-		if len(p.Errors) > 0 {
-			return nil, p.Errors[0]
-		}
-		a.packages[strings.TrimPrefix(p.PkgPath, p.Module.Path+"/")] = p.Types
-		for _, name := range p.Types.Scope().Names() {
-			alias, ok := p.Types.Scope().Lookup(name).Type().(*types.Alias)
-			if !ok || alias.Obj().Name() != name {
-				continue
-			}
-			if target, ok := types.Unalias(alias).(*types.Named); ok {
-				a.public[target.Obj().Pkg().Path()+"."+target.Obj().Name()] = p.PkgPath + "." + name
-			}
-		}
-	}
-	return a, nil
-}
+// undeclared is the only fact about a name that the module lacks.
+const undeclared = "does not exist"
 
 // describe returns the facts about a name.
 func (a *api) describe(name string) []string {
@@ -103,7 +65,7 @@ func (a *api) describe(name string) []string {
 
 	switch object := object.(type) {
 	case nil:
-		return []string{"does not exist"}
+		return []string{undeclared}
 	case *types.TypeName:
 		return a.describeType(object.Type())
 	case *types.Const:
@@ -139,7 +101,8 @@ var (
 	singleResult  = regexp.MustCompile(`\) \(([^(),]+)\)`) // which has parentheses only if it had a name
 )
 
-// text returns a type with the public names of the types in it, and without the names of parameters.
+// text returns a type with the public names of the types in it. It leaves out the names of parameters, and the path of the
+// module, which scripts/rename-module may change.
 func (a *api) text(t types.Type) string {
 	text := qualifiedName.ReplaceAllStringFunc(types.TypeString(t, nil), func(name string) string {
 		if public, ok := a.public[name]; ok {
@@ -147,6 +110,7 @@ func (a *api) text(t types.Type) string {
 		}
 		return name
 	})
+	text = strings.ReplaceAll(text, a.prefix, "")
 	text = parameterName.ReplaceAllStringFunc(text, func(match string) string {
 		if strings.HasSuffix(match, "chan ") {
 			return match
