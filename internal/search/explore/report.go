@@ -174,10 +174,7 @@ func (r *Report) Facts() *judge.Facts {
 		Runs: r.Earlier + r.Runs, Failures: len(r.Failures), Basis: r.earlier, Plan: r.plan,
 		Interrupted: r.Interrupted, Doubt: r.doubt, General: r.general,
 	}
-	if len(r.Unknown) > 0 { // version 1 of a saved hunt has such seeds without a reason
-		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "an earlier session could not decide it"))
-	}
-	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, facts.Unknown)
+	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, r.undecided)
 	if r.Sweep == nil && r.Strategy != "exhaustive" && r.Strategy != "guided" { // whose runs are not named by seeds
 		facts.Outliers = r.costs.Outliers()
 	}

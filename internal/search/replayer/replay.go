@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/origin"
 	"seedbed.example/internal/base/prose"
 	"seedbed.example/internal/base/reason"
@@ -139,7 +138,7 @@ func (r savedRun) compare(result *runner.Result) *Replay {
 		OtherVersions: now.Modules != "" && (now.Go != r.Versions.Go || now.Modules != r.Versions.Modules) ||
 			!now.SamePrograms(r.Versions),
 		OtherFiles: now.OtherNativeFiles(r.Versions),
-		older:      r.Version < store.ReproVersion,
+		older:      r.HasOlderFormat(),
 		foreign:    r.foreignOrigin(result, now),
 
 		savedPostgres: r.Versions.Postgres,
@@ -151,12 +150,9 @@ func (r savedRun) matches(verdict checkers.Verdict, violations []checkers.Violat
 	if r.Violation == nil {
 		return verdict == checkers.Holds
 	}
-	saved := *r.Violation
-	if checkname.Is(saved.Checker, checkname.Panic) && (strings.Contains(saved.Kind, ".Go.func") || strings.Contains(saved.Kind, ".Once")) {
-		saved.Kind = "" // older files name the function of package sync that has passed the panic on
-	}
+	saved := r.Violation
 	return slices.ContainsFunc(violations, func(v checkers.Violation) bool {
-		return v.SameKind(&saved) || v.Checker == saved.Checker && redact.Matches(saved.Kind, v.Kind)
+		return v.SameKind(saved) || v.Checker == saved.Checker && redact.Matches(saved.Kind, v.Kind)
 	})
 }
 

@@ -94,6 +94,7 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 	if file.Repro.Plan, err = faults.ReadPlan(bytes.NewReader(append(lines, *file.Plan...))); err != nil {
 		return nil, err
 	}
+	file.dropKindOfPassedPanic()
 	return &file.Repro, nil
 }
 

@@ -174,6 +174,9 @@ func (s *SavedHunt) read(results io.Reader, h *HuntSpec) (counted int64, err err
 			s.MadeBy[r.Program] += *r.Runs - min(s.Runs, *r.Runs)
 			s.Runs, s.Failures, s.Unknown, counted = *r.Runs, failures, unknown, read
 			s.Basis, s.Undecided = r.Basis, undecided
+			if len(unknown) > 0 && undecided == "" { // version 1 has such seeds without a reason
+				s.Undecided = "an earlier session could not decide it"
+			}
 			if r.Session != nil {
 				s.Covered.Add(r.Session)
 			}

@@ -5,9 +5,27 @@ import (
 	"slices"
 	"strings"
 
+	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim/choice"
 )
+
+// HasOlderFormat reports whether the repro was read from a file with an earlier version than [ReproVersion].
+func (r *Repro) HasOlderFormat() bool { return r.Version < ReproVersion }
+
+// dropKindOfPassedPanic removes the kind of a panic if that names a function of package sync. Files up to version 2 may
+// name the function that has passed the panic on, such as that of WaitGroup.Go, while a run names the one that has
+// panicked. The file does not tell which one that is, so any panic counts as its violation.
+func (r *Repro) dropKindOfPassedPanic() {
+	v := r.Violation
+	if r.Version > 2 || v == nil || !checkname.Is(v.Checker, checkname.Panic) {
+		return
+	}
+	// Such a function is named after the one into which it is inlined, so its name need not begin with "sync".
+	if strings.Contains(v.Kind, ".Go.func") || strings.Contains(v.Kind, ".Once") {
+		v.Kind = ""
+	}
+}
 
 // translations turn an override with a key that a bundled scenario once had into those that mean the same today. They
 // return nil for other keys. Keys are part of the format of repro files, so whoever changes one adds a line here.
