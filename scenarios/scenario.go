@@ -115,11 +115,6 @@ type Config struct {
 	Record     bool              // record a trace, for [sim.World.Trace]
 	Guard      bool              // check all messages after each handler, and not a sample: [sim.Options.Guard]
 	EventLimit uint64            // the number of events after which the run fails; default 20 million
-
-	// Mixed has no effect.
-	//
-	// Deprecated: The default profile is always "mix". For another one, set the parameter "faults" or [Setup.Faults].
-	Mixed bool
 }
 
 func (c Config) inner() runner.Config {
