@@ -107,3 +107,15 @@ func TestAddFinding(t *testing.T) {
 		t.Errorf("-want +got:\n%s", diff)
 	}
 }
+
+func TestUnknownRunWithoutAReasonDoesNotHold(t *testing.T) {
+	hunt := explore.Hunt{Scenario: bundled.CRDT(), Seeds: 2}
+	part := mustHunt(t, hunt).Part()
+	part.Unknown = []uint64{1}
+	parts := make(chan *explore.Part, 1)
+	parts <- part
+	close(parts)
+	if got := hunt.Collect(t.Context(), parts).Reason(); got != "no reason was given" {
+		t.Errorf("got the reason %q", got)
+	}
+}

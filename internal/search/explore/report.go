@@ -174,7 +174,10 @@ func (r *Report) Facts() *judge.Facts {
 		Runs: r.Earlier + r.Runs, Failures: len(r.Failures), Basis: r.earlier, Plan: r.plan,
 		Interrupted: r.Interrupted, Doubt: r.doubt, General: r.general,
 	}
-	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, r.undecided)
+	if len(r.Unknown) > 0 { // such a run must never pass, even if the worker of a fleet has left out its reason
+		facts.Unknown = cmp.Or(r.undecided, reason.New(reason.Undecided, "no reason was given"))
+	}
+	facts.Unknown = cmp.Or(r.Diagnosis.Mistake, facts.Unknown)
 	if r.Sweep == nil && r.Strategy != "exhaustive" && r.Strategy != "guided" { // whose runs are not named by seeds
 		facts.Outliers = r.costs.Outliers()
 	}
