@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"testing"
 	"time"
 
@@ -65,6 +66,24 @@ func (p *property) measure(t *testing.T) {
 		p.summary.Verdict = "The verdict on " + prose.Count(len(unknown), "hunt") + " is unknown."
 		p.failWith(t, fmt.Sprintf("unknown: %d of %d hunts have no verdict. The first has ended after %s: %s\nRun again: %s",
 			len(unknown), found.Hunts, prose.Count(first.Runs, "run"), readable(why.String()), p.commandForRuns(first.From, first.Runs)))
+	}
+}
+
+// sample counts the verdicts of the test's seeds, and writes them to a file. No failure is shrunk or saved.
+func (p *property) sample(t *testing.T, seeds Seeds, file string) {
+	t.Helper()
+	h := p.newHunt()
+	h.Seeds = p.numberOfSeeds(t, seeds)
+	counted, err := h.Sample(p.ending.ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := json.Marshal(counted)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(file, text, 0o666); err != nil {
+		t.Fatal(err)
 	}
 }
 

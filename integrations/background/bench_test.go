@@ -9,6 +9,7 @@ import (
 	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
+	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
@@ -75,4 +76,17 @@ func fail(b *testing.B, s service) {
 		b.Fatal(err)
 	}
 	explain.Run(recorded, triage.Neighbors(b.Context(), scenario, recorded)...)
+}
+
+// hunt searches the broken service on one core, and ends it at the first failure.
+func hunt(t testing.TB, s service) *explore.Report {
+	t.Helper()
+	defer executor.KeepProcesses()()
+	report, err := explore.Hunt{
+		Scenario: runner.Unwrap(scenarios.New(s.name, s.built(true))), Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1,
+	}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return report
 }

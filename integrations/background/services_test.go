@@ -1,15 +1,12 @@
 // Package background has twelve services with outboxes, leases, schedulers and consumers, each correct and with one bug. A
-// model wrote them from the manual. The results are in docs/measurements/search.md.
+// model wrote them from the manual. Their rates are in internal/dev/catches/table.txt.
 package background
 
 import (
+	"os"
 	"slices"
 	"testing"
 
-	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/executor"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/scenarios"
 	"seedbed.example/sim"
 	"seedbed.example/simtest"
@@ -44,34 +41,15 @@ func (s service) built(broken bool) simtest.World {
 	return func(w *sim.World) scenarios.Setup { return s.world(w, broken) }
 }
 
-func TestCorrectServicesHold(t *testing.T) {
-	for _, s := range slices.Concat(services, slowServices) {
-		t.Run(s.name, func(t *testing.T) { simtest.Run(t, slow.Or[simtest.Seeds](20, seeds), s.built(false)) })
-	}
-}
-
-func TestBugsAreFound(t *testing.T) {
+// The table of catches counts the failures of these tests. With BROKEN=1 each service has its bug, and should fail.
+func TestSearch(t *testing.T) {
+	broken := os.Getenv("BROKEN") != ""
 	for _, s := range slices.Concat(services, slowServices) {
 		t.Run(s.name, func(t *testing.T) {
-			report := hunt(t, s)
-			if len(report.Failures) == 0 {
-				t.Fatalf("%d seeds have missed this bug: %s", seeds, s.bug)
+			if broken {
+				t.Log(s.bug)
 			}
-			v := report.Failures[0].Violations[0]
-			t.Logf("run %d: %s: %s", report.Runs, v.Checker, v.Message)
+			simtest.Run(t, seeds, s.built(broken))
 		})
 	}
-}
-
-// hunt searches the broken service on one core, and ends it at the first failure.
-func hunt(t testing.TB, s service) *explore.Report {
-	t.Helper()
-	defer executor.KeepProcesses()()
-	report, err := explore.Hunt{
-		Scenario: runner.Unwrap(scenarios.New(s.name, s.built(true))), Config: runner.Config{Mixed: true}, Seeds: seeds, Workers: 1,
-	}.Run(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	return report
 }

@@ -12,7 +12,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"time"
 
 	"golang.org/x/exp/stats"
 
@@ -159,25 +158,18 @@ type hunter func(from, seeds uint64) (uint64, error)
 
 func (b *bug) hunter(ctx context.Context, binary *testBinary) hunter {
 	return func(from, seeds uint64) (uint64, error) {
-		runs, _, err := b.hunt(ctx, binary, from, seeds)
-		return runs, err
+		output, err := b.run(ctx, binary, "SEEDBED_HUNTS=1", fmt.Sprint("SEEDBED_FROM=", from), fmt.Sprint("SEEDBED_SEEDS=", seeds))
+		at := strings.Index(output, `{"hunts"`)
+		if err != nil || at < 0 {
+			return 0, cmp.Or(err, fmt.Errorf("%s measured nothing:\n%s", b.test, output))
+		}
+		var result struct{ Runs []uint64 }
+		err = json.NewDecoder(strings.NewReader(output[at:])).Decode(&result)
+		if err != nil || len(result.Runs) == 0 {
+			return 0, err
+		}
+		return result.Runs[0], nil
 	}
-}
-
-// hunt does the work of a [hunter], with further variables. It also returns the CPU time of the test's process.
-func (b *bug) hunt(ctx context.Context, binary *testBinary, from, seeds uint64, env ...string) (uint64, time.Duration, error) {
-	selection := []string{"SEEDBED_HUNTS=1", fmt.Sprint("SEEDBED_FROM=", from), fmt.Sprint("SEEDBED_SEEDS=", seeds)}
-	output, cpu, err := binary.runTest(ctx, b.test, b.strict, b.ignore, append(selection, env...)...)
-	at := strings.Index(output, `{"hunts"`)
-	if err != nil || at < 0 {
-		return 0, cpu, cmp.Or(err, fmt.Errorf("%s measured nothing:\n%s", b.test, output))
-	}
-	var result struct{ Runs []uint64 }
-	err = json.NewDecoder(strings.NewReader(output[at:])).Decode(&result)
-	if err != nil || len(result.Runs) == 0 {
-		return 0, cpu, err
-	}
-	return result.Runs[0], cpu, nil
 }
 
 // firstFixedFailure hunts until a seed fails that does not fail with the fix, and returns the number of runs. Other

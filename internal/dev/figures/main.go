@@ -40,11 +40,8 @@ func main() {
 	flag.BoolVar(&o.write, "write", false, "write the tables into docs instead of printing them")
 	flag.IntVar(&o.starts, "starts", 30, "hunts for each bug, each from another first seed")
 	flag.IntVar(&o.count, "count", 3, "runs of each benchmark or build; the table has the median")
-	flag.Uint64Var(&o.maxRuns, "max-runs", 20_000, "maximum number of runs per hunt or sample")
-	flag.Uint64Var(&o.from, "from", 0, "flaws, unhinted, rates, bugrates, steps: the first seed")
-	flag.Uint64Var(&o.failures, "failures", 20, "flaws, rates, bugrates: failures that end a sample; 0 for no limit")
-	flag.DurationVar(&o.cpu, "cpu", 2*time.Second, "flaws, rates, bugrates: CPU time that ends a sample; 0 for no limit")
-	flag.BoolVar(&o.hints, "hints", false, "rates: keep the hints of the bundled scenarios")
+	flag.Uint64Var(&o.maxRuns, "max-runs", 20_000, "maximum number of runs per hunt")
+	flag.Uint64Var(&o.from, "from", 0, "steps: the first seed")
 	flag.IntVar(&o.processes, "processes", 20, "repeatability, machines, programs: processes that run the same seed")
 	flag.DurationVar(&o.hunt, "hunt", 10*time.Second, "hunts: the length of each")
 	flag.StringVar(&o.match, "match", "", "only the rows whose name matches this regular expression")
@@ -74,10 +71,10 @@ func enterRoot() error {
 
 // options are the values of the flags.
 type options struct {
-	write, hints             bool
+	write                    bool
 	starts, count, processes int
-	maxRuns, from, failures  uint64
-	hunt, cpu                time.Duration
+	maxRuns, from            uint64
+	hunt                     time.Duration
 	match                    string
 }
 
@@ -85,23 +82,23 @@ type options struct {
 var pageOf = map[string]string{
 	"hunts": "speed", "builds": "speed", "growth": "speed", "histories": "speed", "engine": "speed",
 	"bugs": "search", "strategies": "search", "survival": "search",
-	"flaws": "search", "unhinted": "search", "steps": "search",
+	"steps":    "search",
 	"machines": "real-software", "programs": "real-software", "kernel": "real-software",
 	"services": "real-software", "challenges": "real-software",
 	"repeatability": "gotests", "seedcost": "gotests",
 }
 
-// onlyPrinted lists the tables that are on no page. They are for those who change the search or the shrinker: they
+// onlyPrinted lists the tables that are on no page. They are for those who change the shrinker: they
 // depend on hints.
-var onlyPrinted = []string{"mistakes", "rates", "bugrates", "shrinks"}
+var onlyPrinted = []string{"shrinks"}
 
 // selectable lists the tables whose rows -match can select.
-var selectable = []string{"histories", "mistakes", "strategies", "shrinks", "machines", "programs", "bugs", "flaws"}
+var selectable = []string{"histories", "strategies", "shrinks", "machines", "programs", "bugs"}
 
 // timed lists the tables whose figures depend on the computer.
 var timed = []string{
 	"hunts", "builds", "growth", "histories", "engine", "kernel", "services", "challenges", "seedcost",
-	"flaws", "steps",
+	"steps",
 }
 
 // computer names the CPU, if the system tells, and the number of cores.
@@ -146,16 +143,7 @@ func run(ctx context.Context, tables []string, o options) error {
 }
 
 func measure(ctx context.Context, name string, o options) (string, error) {
-	limits := budget{from: o.from, runs: o.maxRuns, failures: o.failures, cpu: o.cpu}
 	switch name {
-	case "flaws":
-		return publishedFlaws(ctx, limits, o.match)
-	case "unhinted":
-		return unhinted(ctx, limits, o.starts, o.match)
-	case "rates":
-		return rates(ctx, limits, o.hints, o.match)
-	case "bugrates":
-		return knownBugRates(ctx, limits, o.match)
 	case "hunts":
 		return hunts(ctx, o.hunt)
 	case "builds":
@@ -166,8 +154,6 @@ func measure(ctx context.Context, name string, o options) (string, error) {
 		return histories(ctx, o.match)
 	case "engine":
 		return engine.measure(ctx, o.count)
-	case "mistakes":
-		return mistakes(ctx, o.starts, o.maxRuns, o.match)
 	case "bugs":
 		return knownBugs(ctx, o.starts, o.match)
 	case "strategies":

@@ -7,8 +7,8 @@ import (
 	"os/exec"
 )
 
-// A Request is what the command wants a test to do with a saved failure, beyond running it as go test always does. Only
-// the test has the world, so it must do the work. All paths are absolute.
+// A Request is what the command wants a test to do, mostly with a saved failure, beyond running as go test always does.
+// Only the test has the world, so it must do the work. All paths are absolute.
 type Request struct {
 	// File, unless it is "", is the only repro file that the test runs, wherever it lies.
 	File    string `json:"file,omitempty"`
@@ -30,6 +30,9 @@ type Request struct {
 	Runs    int    `json:"runs,omitempty"`    // of the shrink; 0 for the default
 	Workers int    `json:"workers,omitempty"` // likewise
 	Repros  string `json:"repros,omitempty"`  // the directory for the smaller run; "" for that of the test
+
+	// Sample, unless it is "", makes the test only count the verdicts of its seeds, and write them to this file as JSON.
+	Sample string `json:"sample,omitempty"`
 }
 
 const requestVariable = "SEEDBED_INTERNAL_REQUEST"

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/explore"
 	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
@@ -34,17 +33,5 @@ func TestNoNamesRemain(t *testing.T) {
 	got := withoutHints(hinted).Build(nil, nil, "")
 	if got.Kinds != nil || got.Points != nil || got.Alternatives != nil || got.Core != 3 {
 		t.Errorf("got %+v, want only Core", got)
-	}
-}
-
-func TestMedianCountsEachHuntOnce(t *testing.T) {
-	next := samplerFailingAt(1, 2, 2*explore.SeedDistance+6)
-	runs, found, err := medianRuns(next, budget{runs: 7}, 3)
-	if runs != 7 || !found || err != nil {
-		t.Errorf("got %d, %v, %v, want 7 runs", runs, found, err)
-	}
-	runs, found, _ = medianRuns(next, budget{runs: 6}, 3)
-	if found {
-		t.Errorf("got %d runs, although only one of three hunts fails", runs)
 	}
 }
