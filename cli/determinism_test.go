@@ -20,14 +20,14 @@ import (
 var determinismSeeds = slow.Or[uint64](40, 200)
 
 // A seed is the same run twice in a process, in other processes, and with any number
-// of threads. The script .ci/determinism also compares builds with the race detector
+// of threads. ".ci/slow platforms" also compares builds with the race detector
 // and for WebAssembly.
 func TestSameSeedIsSameRunInEveryProcess(t *testing.T) {
 	first, second := huntInProcess(t), huntInProcess(t)
 	if first.Digest != second.Digest || first.Counts != second.Counts {
 		t.Fatalf("twice in one process: %v and %v, %+v and %+v", first.Digest, second.Digest, first.Counts, second.Counts)
 	}
-	// Other tests repeat the kinds that need programs or a request, and .ci/determinism those that only the mix has.
+	// Other tests repeat the kinds that need programs or a request, and the recorded trace hashes those that only the mix has.
 	chaos, _ := faults.FindProfile(faults.ProfileChaos)
 	drawable := chaos.Kinds(faults.Shape{Nodes: 5, Span: 5 * time.Second, Kinds: []string{"Vote"}, Alternatives: []string{"late"}})
 	for _, kind := range drawable {

@@ -2,45 +2,7 @@
 
 package cli
 
-import (
-	"bytes"
-	"os"
-	"regexp"
-	"testing"
+import "testing"
 
-	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/teach/bundled"
-)
-
-// The page of claims says that a hunt finds each mistake that it names. The commands of the course are run by
-// internal/dev/outside.
-func TestMistakesOfTheClaimsAreFound(t *testing.T) {
-	text, err := os.ReadFile("../docs/course/lessons.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	mistakes := regexp.MustCompile("`(([a-z]+)\\.[a-z]+[A-Z]\\w*)`").FindAllStringSubmatch(string(text), -1)
-	if len(mistakes) < 30 {
-		t.Fatalf("%d mistakes, want at least 30", len(mistakes))
-	}
-	for _, match := range mistakes {
-		mistake, scenario := match[1], match[2]
-		t.Run(mistake, func(t *testing.T) {
-			args := []string{"hunt", scenario, "--mistake", mistake, "--shrink=false", "--repros", t.TempDir()}
-			if !slow.Enabled && failsWithStoredSeed(t, args) {
-				return
-			}
-			var out bytes.Buffer
-			code := execute(t.Context(), bundled.All(), args, &out, &out)
-			if code != exitViolated {
-				t.Errorf("exit code %d, want %d:\n%s", code, exitViolated, &out)
-			}
-		})
-	}
-}
-
-// Without --exact, the command makes its longest search for the violation that such a file expects. The report is the same.
-func TestReplayOfEditedFileAfterAnUnsuccessfulSearch(t *testing.T) {
-	checkReplayOfEditedFile(t, "expects-another-one", otherChecker)
-	checkReplayOfEditedFile(t, "expects-another-kind", otherKind)
-}
+// These scripts make thousands of runs, or start the command dozens of times.
+func TestLongScripts(t *testing.T) { runScripts(t, "testdata/long") }

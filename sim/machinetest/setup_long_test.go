@@ -8,12 +8,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"seedbed.example/internal/realcode/overlay"
 )
 
 func TestEachFrontEndDiagnosesASetupAndSavesNothing(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "broken.test")
-	build := exec.CommandContext(t.Context(), "go", "run", "seedbed.example/cmd/simtest", "-c", "-o", binary, "./testdata/broken")
-	build.Env = append(build.Environ(), "CGO_ENABLED=0") // the build that other tests make too
+	// With debug information, which -c keeps by default, the standard library and Seedbed would be compiled once more.
+	build := exec.CommandContext(t.Context(), "go", "tool", "simtest", overlay.NoDebugInformation, "-c", "-o", binary, "./testdata/broken")
 	if output, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, output)
 	}

@@ -1,4 +1,4 @@
-//go:build linux && amd64 && (long || slow)
+//go:build linux && amd64 && slow
 
 package nativetest
 

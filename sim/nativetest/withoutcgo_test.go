@@ -1,4 +1,4 @@
-//go:build linux && amd64 && (long || slow) && !race
+//go:build linux && amd64 && slow && !race
 
 // The race detector needs cgo, so with it no program is built without.
 

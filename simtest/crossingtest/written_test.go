@@ -20,11 +20,8 @@ var writtenWays = []verdictWay{
 }
 
 func TestWhatAFailureLeavesJudgesAlike(t *testing.T) {
-	for i, p := range pairsOfNodes {
-		ways := writtenWays
-		if i > 0 && !slow.Enabled { // each written test must be compiled
-			ways = ways[:1]
-		}
+	ways := slow.Or(writtenWays[:1], writtenWays) // for each written test, this package must be compiled again
+	for _, p := range pairsOfNodes {
 		if p.want == checkers.Violated {
 			t.Run(p.name, func(t *testing.T) { tryWays(t, p, ways) })
 		}

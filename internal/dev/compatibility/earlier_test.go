@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -18,8 +17,8 @@ import (
 )
 
 func TestFilesWithCodeOfEarlierReleasesOpen(t *testing.T) {
-	earlier := earlierReleases(t)
-	openAll(t, buildingOpeners, func(commit string) bool { return slices.Contains(earlier, commit) })
+	latest := latestRelease(t)
+	openAll(t, buildingOpeners, func(commit string) bool { return commit != latest })
 	for _, e := range examples {
 		t.Run(e.dir, e.replayFrozen)
 	}

@@ -1,4 +1,4 @@
-//go:build linux && (long || slow)
+//go:build linux && slow
 
 package gotests
 

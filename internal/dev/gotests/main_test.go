@@ -11,6 +11,7 @@ import (
 
 	"seedbed.example/cli"
 	"seedbed.example/internal/dev/scripttest"
+	"seedbed.example/internal/dev/slow"
 )
 
 func TestMain(m *testing.M) {
@@ -18,7 +19,8 @@ func TestMain(m *testing.M) {
 }
 
 func TestScripts(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.txt")
+	// The tests of package schedules check the search itself, and need not run again when only the simulator has changed.
+	files, err := filepath.Glob(slow.Or("testdata/searchverdicts.txt", "testdata/*.txt"))
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no scripts: %v", err)
 	}

@@ -1,4 +1,4 @@
-//go:build linux && (long || slow)
+//go:build linux && slow
 
 package gotests
 
@@ -14,7 +14,6 @@ import (
 	"testing"
 
 	"seedbed.example/internal/base/prose"
-	"seedbed.example/internal/dev/slow"
 )
 
 const lostUpdate = `package counter
@@ -134,7 +133,7 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 		{"seed 8\nbubble\n1 1 4294967296 1\n", 2, `0.schedule:3: kind "4294967296": want a number from 0 to 5`},
 		{"seed 8\nbubble\n1 1 0 4294967296\n", 2, `0.schedule:3: answer "4294967296": want a number from 0 to 19`},
 	} {
-		if test.code == 2 && !slow.Enabled {
+		if test.code == 2 {
 			number := fmt.Sprintf("%02d", i)
 			damaged[number+"0.schedule"], refusals = test.text, append(refusals, number+test.want)
 			continue
@@ -145,15 +144,13 @@ func TestScheduleFilesWorkOrAreRefused(t *testing.T) {
 			t.Errorf("with %q the package is ok:\n%s", test.text, output)
 		}
 	}
-	if !slow.Enabled {
-		m.want(0, "", "rm -r testdata")
-		for name, text := range damaged {
-			m.write(filepath.Join(filepath.Dir(savedSchedule), name), text)
-		}
-		output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off .")
-		if strings.Contains(output, "ok  \t") {
-			t.Errorf("with damaged files the package is ok:\n%s", output)
-		}
+	m.want(0, "", "rm -r testdata")
+	for name, text := range damaged {
+		m.write(filepath.Join(filepath.Dir(savedSchedule), name), text)
+	}
+	output := m.want(2, strings.Join(refusals, ".*"), "seedbed test -vet=off .")
+	if strings.Contains(output, "ok  \t") {
+		t.Errorf("with damaged files the package is ok:\n%s", output)
 	}
 	m.want(1, `FAIL.*0.schedule:3: answer`, `eval "$(seedbed env)" && go test -vet=off .`)
 }

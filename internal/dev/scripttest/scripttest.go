@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"regexp"
-	"slices"
 	"strconv"
 	"testing"
 
@@ -25,12 +23,6 @@ import (
 // Run runs scripts, with further variables of the form NAME=VALUE. TestMain must have given the command "seedbed" to
 // testscript.Main.
 func Run(t *testing.T, files []string, variables ...string) {
-	if slow.Nightly() {
-		files = slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !dependsOnTag(t, file) })
-		if len(files) == 0 {
-			return
-		}
-	}
 	program, err := exec.LookPath("seedbed")
 	if err != nil {
 		t.Fatal(err)
@@ -68,17 +60,6 @@ func Run(t *testing.T, files []string, variables ...string) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, params)
-}
-
-var tagInScript = regexp.MustCompile(`\[!?slow\]|SLOW`)
-
-// dependsOnTag reports whether a script does something else with the build tag "slow".
-func dependsOnTag(t *testing.T, file string) bool {
-	script, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return tagInScript.Match(script)
 }
 
 func exits(ts *testscript.TestScript, neg bool, args []string) {

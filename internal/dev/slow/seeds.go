@@ -29,9 +29,6 @@ func Range(quick, long uint64) (first, count uint64) {
 	return from, to - from
 }
 
-// Nightly reports whether .ci/slow runs the test. It may then leave out what .ci/run has done in the same way.
-func Nightly() bool { return Enabled && os.Getenv(thirdVariable) != "" }
-
 // third returns a part of the seeds below n, or all if which is "".
 func third(which string, n uint64) (from, to uint64) {
 	switch which {

@@ -1,4 +1,4 @@
-//go:build long || slow
+//go:build slow
 
 package course_test
 
@@ -22,17 +22,13 @@ func TestSolutions(t *testing.T) {
 	var all []*variant
 	for _, l := range course.Lessons() {
 		variants, run, correct := readVariants(t, l), 0, 0
-		givesUp := slices.IndexFunc(variants, func(v *variant) bool { return v.fails == "a long outage" })
-		for i, v := range variants {
+		all = append(all, variants...)
+		for _, v := range variants {
 			switch {
 			case v.fails == "":
 				correct++
 			case v.fails != rules && v.name != skeleton:
 				run++
-			}
-			// Each one that runs must be compiled.
-			if slow.Enabled || v.fails == rules || v.fails != "" && run <= 4 || i == givesUp {
-				all = append(all, v)
 			}
 		}
 		if run < 4 || correct < 1 || variants[0].name != skeleton {
@@ -72,7 +68,7 @@ func TestSolutions(t *testing.T) {
 var doesTooLittle = regexp.MustCompile(`^No (request succeeded while there were faults|read returned what a write had written)\.`)
 
 // check does what learn check does. Without allSeeds it runs only the world that must fail, or for a correct solution a
-// tenth of the seeds of each world. Without the tag slow it shrinks nothing.
+// tenth of the seeds of each world.
 func (v *variant) check(t *testing.T, program string, allSeeds bool) course.Outcome {
 	broken, _, err := v.lesson.Inspect(v.dir)
 	if err != nil {
@@ -89,9 +85,6 @@ func (v *variant) check(t *testing.T, program string, allSeeds bool) course.Outc
 		test.Args = append(test.Args, "-test.short")
 	default:
 		test.Args = append(test.Args, "-test.run=/^"+strings.ReplaceAll(v.fails, " ", "_")+"$")
-	}
-	if !slow.Enabled {
-		test.Env = append(test.Env, "SEEDBED_INTERNAL_NO_SHRINKING=1")
 	}
 	output, err := test.CombinedOutput()
 	return course.ReadOutcome(string(output), testverdict.Result{Failed: err != nil})
@@ -110,7 +103,7 @@ func checkAgreement(t *testing.T, o course.Outcome) {
 	switch calm := faultless.MatchString(o.Failed); {
 	case calm && listed:
 		t.Error("the world has no faults, and the report lists some")
-	case !calm && needless && slow.Enabled:
+	case !calm && needless:
 		t.Error("the world has faults, and the report says only that none is needed")
 	case needless && regexp.MustCompile(`faults end|fault injection stop`).MatchString(o.Report):
 		t.Error("the report says that there are no faults, and when they end")
