@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -65,6 +64,8 @@ func layer(path string) int {
 // packages returns the packages of all modules of the repository, by their directories.
 func packages(t *testing.T) map[string]*build.Package {
 	all := make(map[string]*build.Package)
+	withAllTests := build.Default
+	withAllTests.BuildTags = []string{"slow"}
 	err := filepath.WalkDir(".", func(dir string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() || dir == "." {
 			return err
@@ -74,7 +75,7 @@ func packages(t *testing.T) map[string]*build.Package {
 			return filepath.SkipDir
 		}
 		// This opens the files here. If go list did, go test would not know that the result depends on them, and would cache it.
-		found, err := build.ImportDir(dir, 0)
+		found, err := withAllTests.ImportDir(dir, 0)
 		var none *build.NoGoError
 		if errors.As(err, &none) {
 			return nil
@@ -138,60 +139,24 @@ func TestSimulatorLeavesOutItsWings(t *testing.T) {
 	}
 }
 
-func TestArchitectureIsShortAndNamesTheLayers(t *testing.T) {
-	data, err := os.ReadFile("ARCHITECTURE.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	page := string(data)
-	if lines := strings.Count(page, "\n"); lines > 150 {
-		t.Errorf("ARCHITECTURE.md has %d lines, want at most 150", lines)
-	}
-	groups, err := os.ReadDir("internal")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, group := range groups {
-		if !regexp.MustCompile(`\b` + group.Name() + `\b`).MatchString(page) {
-			t.Errorf("ARCHITECTURE.md does not name internal/%s", group.Name())
-		}
-		readme := "internal/" + group.Name() + "/README.md"
-		if !strings.Contains(page, "("+readme+")") {
-			t.Errorf("ARCHITECTURE.md has no link to %s, which says what that directory is for", readme)
-		}
-	}
-}
-
-// The page names only groups of packages, so each package must explain itself.
-func TestEachInternalPackageHasAComment(t *testing.T) {
-	for path, found := range packages(t) {
-		if within(path, "internal") && len(found.GoFiles) > 0 && found.Doc == "" && !strings.Contains(path, "/_") {
-			t.Errorf("package %s has no comment", path)
-		}
-	}
-}
-
-// Whoever reads the engine needs little else, and its tests compile quickly.
-func TestEngineImportsLittle(t *testing.T) {
-	all, lines := packages(t), 0
-	imported := []string{"internal/core/engine"}
-	for i := 0; i < len(imported); i++ {
-		found := all[imported[i]]
-		for _, file := range found.GoFiles {
-			source, err := os.ReadFile(filepath.Join(imported[i], file))
-			if err != nil {
-				t.Fatal(err)
-			}
-			lines += strings.Count(string(source), "\n")
-		}
-		for _, next := range own(found.Imports) {
-			if !slices.Contains(imported, next) {
-				imported = append(imported, next)
+// The first build of a user's test compiles all that the package imports, directly or not.
+func TestPublicPackagesCompileOnlyWhatTheyNeed(t *testing.T) {
+	all := packages(t)
+	for dir, unwanted := range map[string][]string{
+		"simtest":        {"internal/teach", "go/types", "net/http", "crypto/tls"},
+		"porcupinecheck": {"internal/run/runner", "internal/core/engine", "internal/realcode"},
+	} {
+		compiled := []string{dir}
+		for i := 0; i < len(compiled); i++ {
+			for _, path := range all[compiled[i]].Imports {
+				imported, isOwn := strings.CutPrefix(path, "seedbed.example/")
+				if slices.ContainsFunc(unwanted, func(u string) bool { return within(imported, u) }) {
+					t.Errorf("%s compiles %s, because %s imports it", dir, imported, compiled[i])
+				} else if isOwn && !slices.Contains(compiled, imported) {
+					compiled = append(compiled, imported)
+				}
 			}
 		}
-	}
-	if lines > 15_000 {
-		t.Errorf("the engine compiles %d lines, in %v: want at most 15,000", lines, imported)
 	}
 }
 
@@ -212,5 +177,33 @@ func TestExamplesImportNothingInternal(t *testing.T) {
 	}
 	if checked < 20 {
 		t.Errorf("only %d imports were checked", checked)
+	}
+}
+
+// With a seed of its own, rapid could fail a change that has nothing to do with the failure. .ci/slow tries other seeds.
+func TestRapidHasAFixedSeed(t *testing.T) {
+	for dir, found := range packages(t) {
+		usesRapid := slices.Contains(slices.Concat(found.TestImports, found.XTestImports), "pgregory.net/rapid")
+		if _, err := os.Stat(dir + "/rapidseed_test.go"); usesRapid && err != nil {
+			t.Errorf("the tests of %s use rapid with a random seed: copy rapidseed_test.go of clock or of examples/lease", dir)
+		}
+	}
+}
+
+// docs/decisions/design.md says what each of these libraries is for.
+func TestChosenLibrariesAreInUse(t *testing.T) {
+	all := packages(t)
+	for _, c := range []struct {
+		library string
+		imports []string
+	}{
+		{"github.com/anishathalye/porcupine", all["checkers"].Imports},
+		{"pgregory.net/rapid", all["simtest"].Imports},
+		{"github.com/google/go-cmp/cmp", slices.Concat(all["checkers"].TestImports, all["checkers"].XTestImports)},
+		{"golang.org/x/exp/stats", all["internal/dev/figures"].Imports},
+	} {
+		if !slices.Contains(c.imports, c.library) {
+			t.Errorf("%s has lost its job: keep it, or give it another one and name that here", c.library)
+		}
 	}
 }

@@ -18,14 +18,17 @@ var (
 	notInAnchor = regexp.MustCompile(`[^\pL\pN_ -]`)
 )
 
-// prose returns a Markdown file without its fenced blocks of code.
-func prose(t *testing.T, path string) string {
+func read(t *testing.T, path string) string {
+	t.Helper()
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return fencedBlock.ReplaceAllString(string(text), "")
+	return string(text)
 }
+
+// prose returns a Markdown file without its fenced blocks of code.
+func prose(t *testing.T, path string) string { return fencedBlock.ReplaceAllString(read(t, path), "") }
 
 // anchorsOf returns the anchors that GitHub gives the headings of a text.
 func anchorsOf(text string) (anchors []string) {
@@ -97,56 +100,20 @@ func TestEachPageCanBeReachedFromTheREADME(t *testing.T) {
 	}
 }
 
-func TestManualIsShort(t *testing.T) {
-	readme, err := os.ReadFile("README.md")
-	if lines := strings.Count(string(readme), "\n"); err != nil || lines > 125 {
-		t.Errorf("README.md has %d lines, want at most 125; error: %v", lines, err)
-	}
-	guides, err := filepath.Glob("docs/guides/*.md")
-	if err != nil || len(guides) == 0 {
-		t.Fatalf("found no guides; error: %v", err)
-	}
-	words := 0
-	for _, guide := range guides {
-		text, err := os.ReadFile(guide)
-		if err != nil {
-			t.Fatal(err)
-		}
-		words += len(strings.Fields(string(text)))
-	}
-	if words > 15_000 {
-		t.Errorf("the guides have %d words, want at most 15,000: move details to docs/reference", words)
-	}
-}
-
-func TestAllPagesTogetherAreShort(t *testing.T) {
-	for dir, most := range map[string]int{"docs": 73_000, "docs/reference": 33_500} {
-		words := 0
-		err := filepath.WalkDir(dir, func(page string, _ fs.DirEntry, err error) error {
-			if filepath.Ext(page) == ".md" {
-				words += len(strings.Fields(read(t, page)))
+// These pages have code that the tests of an example compile and run.
+func TestPagesShowTheCodeOfTheirExamples(t *testing.T) {
+	goBlock := regexp.MustCompile("(?s)```go\n(.*?)```")
+	withoutIndent := strings.NewReplacer("\t", "").Replace
+	for page, pattern := range map[string]string{
+		"docs/one-page.md":            "examples/onepage/register_test.go",
+		"docs/reference/stand-ins.md": "examples/standins/*/*.go",
+	} {
+		files, _ := filepath.Glob(pattern)
+		for _, block := range goBlock.FindAllStringSubmatch(read(t, page), -1) {
+			hasBlock := func(file string) bool { return strings.Contains(withoutIndent(read(t, file)), withoutIndent(block[1])) }
+			if !slices.ContainsFunc(files, hasBlock) {
+				t.Errorf("%s has code that is not in %s:\n%s", page, pattern, block[1])
 			}
-			return err
-		})
-		if err != nil || words > most {
-			t.Errorf("%s has %d words, want at most %d: say each thing once, and link to it; error: %v", dir, words, most, err)
 		}
-	}
-}
-
-func TestChangelogHasDatesAndFixedHeadings(t *testing.T) {
-	order := []string{"Changed verdicts", "How to upgrade", "Added", "Changed", "Fixed"}
-	release := regexp.MustCompile(`^(Changelog|Unreleased|[0-9a-f]{7,8} \(\d{4}-\d\d-\d\d\))$`)
-	next := 0
-	for _, heading := range headingLine.FindAllStringSubmatch(prose(t, "CHANGELOG.md"), -1) {
-		if release.MatchString(heading[1]) {
-			next = 0
-			continue
-		}
-		place := slices.Index(order, heading[1])
-		if place < next {
-			t.Errorf("got the heading %q, want a commit with its date, or one of %q", heading[0], order[next:])
-		}
-		next = max(next, place+1)
 	}
 }

@@ -44,7 +44,7 @@ const (
 // A fleet on three hosts hunts a program. One worker is cut off and comes back with a result that is no longer needed,
 // and another one is killed. The report is that of a hunt on one computer.
 //
-// The test needs root and iproute2, and a build for machines: .ci/slow namespaces runs it.
+// The test needs root and iproute2, and a build for machines: .ci/slow fleet runs it.
 func TestPartitionAndKillInNamespaces(t *testing.T) {
 	// Ctrl-C must not end this process before it has removed its namespaces.
 	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt, syscall.SIGTERM)

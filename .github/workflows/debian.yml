@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
-          fetch-depth: 0 # the checks of compatibility build the released commits
+          fetch-depth: 0 # the linters ask which files the first release had
           persist-credentials: false
       - name: Make room for the build cache
         run: |
@@ -33,7 +33,7 @@ jobs:
           path: ${{ runner.temp }}/caches
           key: go-${{ hashFiles('.ci/Dockerfile') }}-${{ github.sha }}
           restore-keys: go-${{ hashFiles('.ci/Dockerfile') }}-
-      # A repository has too little room for a cache of each slow step, so those only read that of .ci/run.
+      # A repository has too little room for a cache of each part of .ci/slow, so those only read that of .ci/run.
       - if: ${{ !inputs.cache }}
         uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:

@@ -64,7 +64,7 @@ jobs:
           go test -vet=off -timeout 30m -tags long -run '^TestFrozenFilesOpen$' ./internal/dev/compatibility
       - name: The bundled scenarios have the trace hashes of amd64
         if: ${{ !cancelled() }}
-        run: go run ./internal/dev/hashes scenarios
+        run: go run ./internal/dev/hashes nodes
       - name: Fleets
         if: ${{ !cancelled() }}
         run: go test -C fleet -vet=off -timeout 30m ./...
@@ -77,7 +77,7 @@ jobs:
         run: |
           go tool simtest -count=1 -short -timeout 1h ./internal/realcode/linux ./internal/realcode/machine
           go tool simtest -count=1 -short -timeout 1h -tags long ./sim/machinetest
-          go run ./internal/dev/hashes logstore
+          go run ./internal/dev/hashes machines programs
       # The runners for macOS have no Docker. Here the command builds the image that a Mac with Apple silicon gets.
       - name: PostgreSQL in Docker
         if: ${{ !cancelled() && runner.os == 'Linux' }}

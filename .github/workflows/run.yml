@@ -12,7 +12,6 @@ jobs:
   run:
     uses: ./.github/workflows/debian.yml
     with:
-      # A push has no base. It runs only the gate, and leaves the cache from which pull requests start.
-      command: .ci/run ${{ github.event.pull_request.base.sha }}
-      # They save none, since a repository has so little room that theirs would evict it.
+      command: .ci/run
+      # A push leaves the cache from which pull requests start. A repository has so little room that theirs would evict it.
       cache: ${{ github.event_name == 'push' }}

@@ -1,4 +1,4 @@
-# GitHub ends a job after six hours, and a runner has little disk, so each step of .ci/slow is a job of its own.
+# GitHub ends a job after six hours, and a runner has little disk, so each part of .ci/slow is a job of its own.
 name: slow
 on:
   schedule:
@@ -11,7 +11,7 @@ jobs:
   list:
     runs-on: ubuntu-24.04
     outputs:
-      steps: ${{ steps.list.outputs.steps }}
+      parts: ${{ steps.list.outputs.parts }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -19,15 +19,15 @@ jobs:
       - id: list
         shell: bash
         run: |
-          steps=$(.ci/slow --list | grep -vx tools | jq -Rnc '[inputs]')
-          echo "steps=$steps" >>"$GITHUB_OUTPUT"
+          parts=$(.ci/slow --list | jq -Rnc '[inputs]')
+          echo "parts=$parts" >>"$GITHUB_OUTPUT"
   slow:
     needs: list
     strategy:
       fail-fast: false
       max-parallel: 10 # which leaves runners for pull requests
       matrix:
-        step: ${{ fromJSON(needs.list.outputs.steps) }}
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
     uses: ./.github/workflows/debian.yml
     with:
-      command: .ci/slow tools ${{ matrix.step }}
+      command: .ci/slow ${{ matrix.part }}

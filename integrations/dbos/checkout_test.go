@@ -44,7 +44,6 @@ const staysPending = `durability: .* returns .\w+\W* PENDING <nil>`
 
 func TestCheckout(t *testing.T) { released.Run(t, 12, checkout, staysPending) }
 
-// A test with the name TestKnownFailures would run in the step "known" of .ci/slow, which would then have to build DBOS.
 func TestFailuresRemain(t *testing.T) { released.KnownFailures(t, checkout, "dbos-*") }
 
 // failing is a run with eight faults that shows the finding.

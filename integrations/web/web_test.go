@@ -46,7 +46,6 @@ func (s service) world(w *sim.World) scenarios.Setup {
 	return s.calls.Setup(w)
 }
 
-// A test with the name TestKnownFailures would run in the step "known" of .ci/slow, which would then have to build the services.
 func TestFailuresRemain(t *testing.T) {
 	released.KnownFailures(t, alertmanager().world, "alertmanager-*")
 	released.KnownFailures(t, caddy().world, "caddy-*")

@@ -1,11 +1,11 @@
 // Hashes compares the trace hashes of a sample of runs with those in testdata/hashes. It notices a change that gives a
-// seed another run. Run it in the root of the repository, through the script that selects the versions of Go and
-// PostgreSQL with which the hashes were recorded:
+// seed another run, and a platform on which a seed has another run. Run it in the root of the repository:
 //
-//	.ci/hashes [-write] [SAMPLE...]
+//	go run ./internal/dev/hashes [-write] [SAMPLE...]
 //
-// A sample is "scenarios" or the name of a directory in examples; the default is all of them. The runs are made as users
-// make them, by the command and by go test, so the hashes also cover the defaults of those.
+// The samples are nodes, machines, programs and postgres; the default is all of them. The runs are made as users make
+// them, by the command and by go test, so the hashes also cover the defaults of those. Runs of real code are the same only
+// with the versions of the recording: Go 1.26.8 and PostgreSQL 18.6.
 //
 // It fails if a hash differs or a sample can't be run.
 package main
@@ -25,6 +25,8 @@ import (
 )
 
 const directory = "testdata/hashes"
+
+var emulator = flag.String("exec", "", "the program that runs the command of the sample nodes, if GOOS or GOARCH name another platform")
 
 func main() {
 	write := flag.Bool("write", false, "record today's hashes, after a change that is meant to give other runs")

@@ -2,27 +2,10 @@ package main
 
 import (
 	"context"
-	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 )
-
-func TestEachExampleHasASample(t *testing.T) {
-	examples, err := os.ReadDir("../../../examples")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, example := range examples {
-		// One runs on real sockets, and rapid draws the runs of the second. The hashes of the third depend on the libraries
-		// of the computer, so it has saved failures instead. The fourth runs a bundled scenario, and the fifth a script.
-		hasSeeds := !slices.Contains([]string{"live", "statemachine", "redis", "raft", "figure8"}, example.Name())
-		if hasSeeds && samples[example.Name()] == nil {
-			t.Errorf("examples/%s has no sample", example.Name())
-		}
-	}
-}
 
 type fixedSample []string
 

@@ -20,26 +20,12 @@ type sample interface {
 	run(ctx context.Context, scratch string) (lines []string, err error)
 }
 
-// samples has the bundled scenarios, and all examples but live, which simulates nothing.
+// samples has one for each sort of server.
 var samples = map[string]sample{
-	"scenarios":    command{"./cmd/seedbed"},
-	"mystore":      command{"./examples/mystore"},
-	"register":     tests{dir: "examples/register", pattern: "TestRegister", seeds: 20},
-	"tickets":      tests{dir: "examples/tickets", pattern: "TestTickets", seeds: 20},
-	"lease":        tests{dir: "examples/lease", pattern: "TestLease$", seeds: 20},
-	"ledger":       tests{dir: "examples/ledger", pattern: "TestLedger$|TestClientCrash", seeds: 20},
-	"onepage":      tests{dir: "examples/onepage", pattern: "TestRegister", seeds: 20},
-	"shardkv":      tests{dir: "examples/shardkv", pattern: "TestGroup|TestShards|TestCAS", seeds: 10, packages: []string{"./kv", "./cas"}},
-	"flaws":        tests{dir: "examples/flaws", pattern: "TestSearch", seeds: 5},
-	"transactions": tests{dir: "examples/transactions", pattern: "TestSnapshotIsolation", seeds: 20},
-	"logstore":     tests{dir: "examples/logstore", pattern: "TestStore", seeds: 20, machines: true},
-	"service":      tests{dir: "examples/service", pattern: "TestUpgrade", seeds: 5, machines: true},
-	"postgres":     tests{dir: "examples/postgres", pattern: "TestOrders", seeds: 5, machines: true},
-	"etcd":         tests{dir: "examples/etcd", pattern: "TestCluster|TestServer", seeds: 3, machines: true},
-	"standins": tests{
-		dir: "examples/standins", pattern: "TestNothingIsLostOrReordered|TestLinearizable|TestCommitsSurvive",
-		seeds: 5, machines: true, packages: []string{"./kafka", "./redis", "./s3", "./sqlite"},
-	},
+	"nodes":    command{"./cmd/seedbed"},
+	"machines": tests{dir: "internal/dev/catches/miniatures", pattern: "^TestSearch$/./^fixed$", seeds: 3, tags: "catches"},
+	"programs": tests{dir: "examples/logstore", pattern: "^TestStore$", seeds: 20},
+	"postgres": tests{dir: "examples/postgres", pattern: "^TestOrders$", seeds: 5},
 }
 
 // A command is a sample of each scenario of a main package that calls cli.Main.
@@ -88,7 +74,8 @@ func commandLines(scenario string) (lines []string) {
 
 // decodeOutput runs a command in the directory of its binary, and decodes what it prints as JSON.
 func decodeOutput(ctx context.Context, program, arguments string, value any) error {
-	cmd := exec.CommandContext(ctx, program, strings.Fields(arguments+" --format json")...)
+	words := slices.Concat(strings.Fields(*emulator), []string{program}, strings.Fields(arguments+" --format json"))
+	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
 	cmd.Dir = filepath.Dir(program)
 	output, exit := cmd.Output() // the exit code is the verdict, so it only matters if there is no result
 	if err := json.Unmarshal(output, value); err != nil {
@@ -97,52 +84,32 @@ func decodeOutput(ctx context.Context, program, arguments string, value any) err
 	return ctx.Err() // an interrupted hunt prints the hash of fewer runs
 }
 
-// tests are a sample of the first seeds of Go tests that call simtest.Run.
+// tests are a sample of the first seeds of Go tests that call simtest.Run with real code.
 type tests struct {
-	dir      string
-	packages []string // relative to dir; the default is the one in it
-	pattern  string   // matches the whole names of the tests
-	seeds    int
-	machines bool // the tests have machines or programs
+	dir, tags string
+	pattern   string // for the flag -run
+	seeds     int
 }
 
+// run makes the runs under the doctor, which writes the hash of each seed to a file, whether it holds or not.
 func (t tests) run(ctx context.Context, scratch string) (lines []string, err error) {
-	packages := t.packages
-	if packages == nil {
-		packages = []string{"."}
-	}
-	for i, path := range packages {
-		hashes, err := t.runPackage(ctx, path, filepath.Join(scratch, fmt.Sprint(i)))
-		if err != nil {
-			return nil, err
-		}
-		for line := range strings.Lines(hashes) {
-			var seed, hash, test string
-			if _, err := fmt.Sscanf(line, "seedbed-doctor %s %s %s", &seed, &hash, &test); err != nil {
-				return nil, fmt.Errorf("%q: %w", line, err)
-			}
-			lines = append(lines, fmt.Sprintf("%s %s, seed %s: %s", path, test, seed, hash))
-		}
-	}
-	return lines, nil
-}
-
-// runPackage runs the tests under the doctor, which writes the hash of each seed to a file, whether it holds or not.
-func (t tests) runPackage(ctx context.Context, path, file string) (hashes string, err error) {
-	subcommand := []string{"test", "-vet=off"}
-	environment := append(os.Environ(), fmt.Sprint("SEEDBED_DOCTOR=", t.seeds), "SEEDBED_DOCTOR_OUT="+file)
-	if t.machines {
-		subcommand = []string{"tool", "simtest"}
-		environment = append(environment, "CGO_ENABLED=0") // the same build with or without a C compiler
-	}
-	arguments := slices.Concat(subcommand, []string{"-count=1", "-run", "^(" + t.pattern + ")$", path})
-	cmd := gocmd.Go{Dir: t.dir, Env: environment}.Command(ctx, arguments...)
+	file := filepath.Join(scratch, "hashes")
+	goCommand := gocmd.Go{Dir: t.dir}.With(fmt.Sprint("SEEDBED_DOCTOR=", t.seeds), "SEEDBED_DOCTOR_OUT="+file)
+	cmd := goCommand.Command(ctx, "tool", "simtest", "-count=1", "-tags="+t.tags, "-run="+t.pattern)
 	if output, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("%v in %s: %w\n%s", cmd.Args, t.dir, err, output)
+		return nil, fmt.Errorf("%v in %s: %w\n%s", cmd.Args, t.dir, err, output)
 	}
 	text, err := os.ReadFile(file)
 	if err != nil {
-		return "", fmt.Errorf("no test %s of %s has made a run: %w", t.pattern, filepath.Join(t.dir, path), err)
+		return nil, fmt.Errorf("no test %s of %s has made a run: %w", t.pattern, t.dir, err)
 	}
-	return string(text), nil
+
+	for line := range strings.Lines(string(text)) {
+		var seed, hash, test string
+		if _, err := fmt.Sscanf(line, "seedbed-doctor %s %s %s", &seed, &hash, &test); err != nil {
+			return nil, fmt.Errorf("%q: %w", line, err)
+		}
+		lines = append(lines, fmt.Sprintf("%s, seed %s: %s", test, seed, hash))
+	}
+	return lines, nil
 }

@@ -39,7 +39,7 @@ var quickRecipes = []recipe{
 var slowRecipes = []recipe{
 	{"seedbed compare *", exits(0)},
 	{"seedbed hunt * --mistake *", findsFailure},
-	{"seedbed hunt raft --seeds 5000", replacing("5000", "100", exits(0, "raft: holds"))}, // .ci/hunts runs them all
+	{"seedbed hunt raft --seeds 5000", replacing("5000", "100", exits(0, "raft: holds"))},
 	{"seedbed hunt * --seeds *", exits(0, ": holds")},
 
 	{"seedbed hunt service --faults calm --seeds 100", exits(0, "service: holds")},
@@ -207,7 +207,7 @@ func testsLinkedDirectories(t *testing.T, _, command string) {
 	tests := map[string]commandTest{
 		"examples/transactions": exits(0, "ok"),
 		"examples/logstore":     exits(1, "log corrupt"), // its library has a bug
-		// These two have steps of their own in .ci/slow, which run all tests with all seeds.
+		// Other parts of .ci/slow run all tests of these two with all seeds.
 		"integrations/grpc":   replacing("go test", "SEEDBED_SEEDS=20 go test", exits(0, "ok")),
 		"integrations/stores": replacing("go test", "SEEDBED_SEEDS=20 go test -run TestBbolt", exits(0, "ok")),
 	}

@@ -18,7 +18,7 @@ import (
 	"seedbed.example/sim"
 )
 
-// The readers of this file are programs, which ".ci/slow tools readers" installs.
+// The readers of this file are programs, which ".ci/slow pages" installs.
 
 // pipe returns what a program prints for an input.
 func pipe(t reporter, input []byte, program string, args ...string) []byte {
@@ -97,7 +97,7 @@ func queryPerfetto(t *testing.T, file []byte, queries ...string) []string {
 	t.Helper()
 	directory := os.Getenv("PERFETTO_UI")
 	if directory == "" {
-		t.Fatal("set PERFETTO_UI to the directory with trace_processor.wasm, or run .ci/slow tools readers")
+		t.Fatal("set PERFETTO_UI to the directory with trace_processor.wasm, or run .ci/slow pages")
 	}
 	const appendData, finalize, query = 1, 2, 3
 	request := func(method uint64, args []byte) []byte {

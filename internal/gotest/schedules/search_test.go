@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 // build compiles the tests of a package in testdata with the overlay, unless another test has done so.
 func build(t testing.TB, name string, flags ...string) *Binary {
 	t.Helper()
-	// Other processes read these, and .ci/run lets go test keep the result. The overlay is a part of this binary.
+	// Other processes read these, and go test may keep the result. The overlay is a part of this binary.
 	testinputs.Tree(os.DirFS("testdata"))
 	testinputs.Variables("GOFLAGS", "CGO_ENABLED", "GODEBUG", "GORACE")
 	path := filepath.Join(binaries, name+strings.Join(flags, "")+".test")

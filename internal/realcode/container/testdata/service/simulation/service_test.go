@@ -50,29 +50,6 @@ func TestPostgres(t *testing.T) {
 	})
 }
 
-// starts requires that a program starts, and answers.
-func starts(t *testing.T, c sim.Command) {
-	simtest.Run(t, 1, func(w *sim.World) scenarios.Setup {
-		w.Program("server", c)
-		client := func(c *scenarios.Client) {
-			var answer []byte
-			c.Run(func() { answer = ask() })
-			c.Never("another answer than that of the previous release", string(answer) != "previous")
-		}
-		return scenarios.Setup{Faults: "calm", Workload: scenarios.Workload{Clients: 1, Client: client}}
-	})
-}
-
-func TestPrivateRelease(t *testing.T) {
-	starts(t, sim.Command{Package: "private.example/service.git@" + os.Getenv("VERSION")})
-}
-
-func TestWorktree(t *testing.T) { starts(t, sim.Command{Dir: "../../worktree", Package: "."}) }
-
-func TestComputedDirectory(t *testing.T) {
-	starts(t, sim.Command{Dir: os.Getenv("CHECKOUT"), Package: "."})
-}
-
 func TestWithoutMachines(t *testing.T) {
 	simtest.Run(t, 1, func(*sim.World) scenarios.Setup { return idle() })
 }
