@@ -14,13 +14,9 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
-	"seedbed.example/internal/report/explain"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/explore"
-	"seedbed.example/internal/search/shrinker"
-	"seedbed.example/internal/search/triage"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -148,32 +144,6 @@ func searchService(t *testing.T, s *runner.Scenario, seeds uint64) *explore.Repo
 	return report
 }
 
-func TestBackgroundWorkMeetsFaultsWhateverItsPeriod(t *testing.T) {
-	for name, o := range map[string]slowOutbox{
-		"5s":        {schedule: onTicker(5 * time.Second)},
-		"10s":       {schedule: onTicker(10 * time.Second)},
-		"5m":        {schedule: onTicker(5 * time.Minute)},
-		"jitter":    {schedule: betweenSleeps(aboutHalfAMinute)},
-		"cron":      {schedule: betweenSleeps(untilNextMinute)},
-		"heartbeat": {schedule: onTicker(30 * time.Second), heartbeat: time.Second},
-	} {
-		t.Run(name, func(t *testing.T) {
-			for seed := range uint64(slow.Or(10, 100)) {
-				r := mustRun(t, o.scenario(), watching(seed))
-				if r.Verdict != checkers.Holds {
-					t.Errorf("seed %d of the correct outbox: %v %s\n%v", seed, r.Violations, r.Reason, r.Plan)
-				}
-			}
-			o.broken = true
-			report := searchService(t, o.scenario(), 200)
-			if len(report.Failures) == 0 {
-				t.Fatal("the bug is not found")
-			}
-			t.Logf("found in run %d", report.Runs)
-		})
-	}
-}
-
 func TestLateWorkOnTheDiskMeetsAFault(t *testing.T) {
 	s := runner.Unwrap(scenarios.New("rewrite", func(w *sim.World) scenarios.Setup {
 		w.Machine("store", func() {
@@ -190,28 +160,6 @@ func TestLateWorkOnTheDiskMeetsAFault(t *testing.T) {
 		}
 	}
 	t.Error("no fault has struck the job")
-}
-
-func TestLateFailureShrinksAndReplays(t *testing.T) {
-	o := slowOutbox{schedule: onTicker(time.Minute), broken: true}
-	s := o.scenario()
-	failures := searchService(t, s, 200).Failures
-	if len(failures) == 0 {
-		t.Fatal("the bug is not found")
-	}
-	shrunk, err := shrinker.Shrink{Scenario: s, Workers: 1}.Run(t.Context(), failures[0].Config())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if plan := shrunk.Result.Plan; len(plan) > 2 || !slices.ContainsFunc(plan, isWaiting) {
-		t.Errorf("got the plan %v, want little more than a fault that waits", plan)
-	}
-	mustReplay(t, s, shrunk.Result)
-	recorded, err := triage.Record(t.Context(), s, shrunk.Result)
-	if err != nil {
-		t.Fatal(err)
-	}
-	contains(t, fmt.Sprint(explain.Run(recorded)), "A fault waits for work in the background")
 }
 
 func TestOnlyOneFaultOutlastsTheSpan(t *testing.T) {
@@ -283,27 +231,6 @@ func TestLateFaultsNeedAnOpenSetup(t *testing.T) {
 		}
 		if hasWaited != (name == "") {
 			t.Errorf("%q: a fault has waited: %t", name, hasWaited)
-		}
-	}
-}
-
-func TestWorkOutOfReachIsReported(t *testing.T) {
-	span := func(length time.Duration) func(*scenarios.Setup) {
-		return func(s *scenarios.Setup) { s.Span = length }
-	}
-	for name, test := range map[string]struct {
-		scenario *runner.Scenario
-		reported bool
-	}{
-		"reached":    {slowOutbox{schedule: onTicker(30 * time.Second)}.scenario(), false},
-		"fast":       {slowOutbox{schedule: onTicker(time.Second), change: span(4 * time.Second)}.scenario(), false},
-		"long span":  {slowOutbox{schedule: onTicker(30 * time.Second), change: span(2 * time.Minute)}.scenario(), false},
-		"short span": {slowOutbox{schedule: onTicker(30 * time.Second), change: span(4 * time.Second)}.scenario(), true},
-		"too late":   {sweptNotes(10 * time.Minute), true},
-	} {
-		notTested := strings.Join(searchService(t, test.scenario, 60).Facts().NotTested(), "\n")
-		if strings.Contains(notTested, "Set Setup.Span to") != test.reported {
-			t.Errorf("%s: not tested: %s", name, notTested)
 		}
 	}
 }

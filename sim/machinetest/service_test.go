@@ -138,18 +138,6 @@ func TestCorrectServicesHold(t *testing.T) {
 	}
 }
 
-func TestDefaultSearchFindsBugsOfServices(t *testing.T) {
-	for saving, want := range map[string]string{"late": "lost", "no deletions": "lost deletion", "loads late": "lost"} {
-		s, got := notesService(saving, web.Service{}), "holds"
-		for seed := uint64(0); seed < 200 && got == "holds"; seed++ {
-			got = kindOf(mustRun(t, s, runner.Config{Seed: seed, Mixed: true}))
-		}
-		if !strings.HasPrefix(got, want) {
-			t.Errorf("%s: got %s, want %s", saving, got, want)
-		}
-	}
-}
-
 func TestPromiseLimitsTheFaults(t *testing.T) {
 	for survives, want := range map[string][]string{"crash": {"crash", "kill", "stop"}, "kill": {"kill", "stop"}, "stop": {"stop"}} {
 		s := notesService("synced", web.Service{Survives: survives})

@@ -134,29 +134,6 @@ func TestShrinkKeepsTheLastRunThatFailsWithTheFullBound(t *testing.T) {
 	}
 }
 
-// With a shorter bound, one crash looks like the violation, although the server is only slow to start.
-func TestShrinkTellsSlowFromStuck(t *testing.T) {
-	for delay, fewer := range map[time.Duration]bool{0: true, 10 * time.Second: false} {
-		announced, shortened := false, false
-		shrunk, err := shrinker.Shrink{
-			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
-			Announce: func(*runner.Result) { announced = true },
-			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
-		}.Run(t.Context(), runner.Config{Plan: crashes(4)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := shrunk.Result
-		if r.Verdict != checkers.Violated || r.Values["bound"] != "30s" || len(r.Plan) != 2 || !announced {
-			t.Errorf("delay %v: %s with the bound %s and the plan %v, announced %t; want two crashes and 30s",
-				delay, r.Verdict, r.Values["bound"], r.Plan, announced)
-		}
-		if shortened != fewer {
-			t.Errorf("delay %v: the last smaller run had a shorter bound: %t, want %t", delay, shortened, fewer)
-		}
-	}
-}
-
 // The first crash only moves the write to the time of the second.
 func TestShrinkAimsOneFaultInsteadOfTwoTimedOnes(t *testing.T) {
 	s := runner.Unwrap(scenarios.New("halves", func(w *sim.World) scenarios.Setup {

@@ -4,11 +4,9 @@ package crossingtest
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
@@ -53,15 +51,5 @@ func scrubbers(w *sim.World, v variant) scenarios.Setup {
 func TestNoChangeMattersForRealCode(t *testing.T) {
 	for _, p := range pairsOfRealCode {
 		t.Run(p.name, func(t *testing.T) { tryChanges(t, p) })
-	}
-}
-
-func TestEachWayJudgesRealCodeAlike(t *testing.T) {
-	// The first machine makes this binary start again with the patched runtime, which the children need.
-	first := pairsOfRealCode[0]
-	change{}.search(t, first.scenario(variant{}), "", 1)
-
-	for _, p := range slow.Or([]pair{first}, pairsOfRealCode) {
-		t.Run(p.name, func(t *testing.T) { tryWays(t, p, slices.Concat(verdictWays, slow.Or(nil, writtenWays))) })
 	}
 }

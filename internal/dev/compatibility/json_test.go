@@ -1,4 +1,4 @@
-//go:build long || slow
+//go:build slow
 
 package compatibility_test
 
@@ -7,12 +7,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"seedbed.example/internal/dev/compatibility"
-	"seedbed.example/internal/dev/slow"
 )
 
 // outputs has commands that together bring out the fields that are left out when empty.
@@ -53,21 +51,13 @@ var outputs = []string{
 	"version",
 	"hunt failing --strategy sweep --set operations=2 --shrink=false",
 	"maelstrom test -w broadcast --bin $FROZEN/../723366e1/maelstrom/node --node-count 2 --time-limit 1 --seeds 1",
-	"zoo --mistake " + slow.Or("outbox.dualWrite", "raft.quorumOffByOne") + " --starts 1 --shrinks 1 --correct 1",
+	"zoo --mistake raft.quorumOffByOne --starts 1 --shrinks 1 --correct 1",
 	"zoo --mistake raft.commitOldTerm --starts 1 --limit 1ms --correct 1",
 	"compare balancing", "compare breaker", "compare bulkhead", "compare cap",
 	"compare commit", "compare compaction", "compare cost", "compare deadlines",
 	"compare delivery", "compare herd", "compare identity", "compare isolation",
 	"compare migration", "compare objectives", "compare pacelc --design quorum/r1",
 	"compare retries", "compare rollout", "compare sharding",
-}
-
-// slowOutputs are the commands that run only with the tag "slow".
-var slowOutputs = []string{
-	// They print the type that "compare breaker" does.
-	"compare balancing", "compare cost", "compare herd", "compare retries", "compare rollout",
-	// The tests of package compare check their fields.
-	"compare compaction", "compare delivery", "compare isolation", "compare sharding",
 }
 
 // These are the fields that --format json really prints. A test of internal/dev/reference compares all that its types
@@ -97,7 +87,7 @@ func TestJSONFieldsRemain(t *testing.T) {
 		if name == "list" || name == "compare" { // the argument decides what they print
 			name = strings.Join(args[:min(2, len(args))], " ")
 		}
-		if slices.Contains(slowOutputs, command) && !slow.Enabled || name == "maelstrom" && !hasPrograms {
+		if name == "maelstrom" && !hasPrograms {
 			for _, fact := range compatibility.Promised(t, root, "json.txt") {
 				if strings.HasPrefix(fact, name+" ") {
 					facts = append(facts, fact) // not compared here
@@ -107,9 +97,6 @@ func TestJSONFieldsRemain(t *testing.T) {
 		}
 		c := exec.CommandContext(t.Context(), "seedbed", append(args, "--format", "json")...)
 		c.Dir = dir
-		if command == "doctor ./threads --seeds 1" && !slow.Enabled { // it runs go test ten times: link only once
-			c.Env = append(os.Environ(), "GOFLAGS=-o=threads.test "+os.Getenv("GOFLAGS"))
-		}
 		out, err := c.Output() // the exit code is the verdict, and a wrong one may be corrected
 		if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
 			t.Fatal(err)

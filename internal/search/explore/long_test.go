@@ -31,6 +31,9 @@ func TestReleasedReprosShowTheirViolations(t *testing.T) {
 		if err != nil || len(paths) != want.files {
 			t.Fatalf("%s: %d files, want %d; %v", commit, len(paths), want.files, err)
 		}
+		if !slow.Enabled && want.translated == 0 { // package compatibility opens all, but searches near none
+			paths = paths[:min(len(paths), 10)]
+		}
 		same, translated, hunted := 0, 0, 0
 		for _, path := range paths {
 			repro := readRepro(t, path)

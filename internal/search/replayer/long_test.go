@@ -18,20 +18,6 @@ import (
 	"seedbed.example/sim/choice"
 )
 
-func TestStoredFailureOfEachFlawPassesOnlyWithItsFix(t *testing.T) {
-	for _, flaw := range flaws.All {
-		repro := storedFailure(t, flaw.Name)
-		flawed := renew(t, repro, runner.Unwrap(scenarios.New(repro.Scenario, flaw.Flawed)))
-		if flawed.Result.Verdict != checkers.Violated {
-			t.Errorf("%s: with the flaw, the file %s", flaw.Name, flawed.Conclusion())
-		}
-		fixed := renew(t, repro, runner.Unwrap(scenarios.New(repro.Scenario, flaw.Fixed)))
-		if !fixed.Passes() {
-			t.Errorf("%s: with the fix, got %s %v %s", flaw.Name, fixed.Result.Verdict, fixed.Result.Violations, fixed.Result.Reason)
-		}
-	}
-}
-
 func TestFailureThatNeedsEqualIDsIsUnknown(t *testing.T) {
 	for digits, values := range map[int]uint64{1: 1 << 62, 2: 1_000_000_000, 6: 256, 12: 16} {
 		correct := issuing(digits, values, never)

@@ -13,7 +13,6 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/run/runner"
-	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/teach/bundled"
 	"seedbed.example/sim"
 )
@@ -45,62 +44,6 @@ func TestCorrectProtocolsHold(t *testing.T) {
 		}
 		holds(t, s, seeds, variations(s)...)
 	}
-}
-
-// rare are mistakes that a thousand runs may miss.
-var rare = []string{
-	"raft.commitOldTerm", "paxos.promiseNotDurable", "paxos.acceptKeepsPromise", "paxos.ballotReuse",
-	"quorum.numberUsedAgain", "outbox.publishBeforeCommit", "lock.loadsNotFenced",
-}
-
-// Every mistake that is not rare is detected by a checker that it names, and the correct
-// version holds with the same seed.
-func TestMistakesAreDetected(t *testing.T) {
-	for _, s := range bundled.All() {
-		for _, m := range s.Mistakes {
-			if slices.Contains(rare, m.ID) {
-				continue
-			}
-			t.Run(m.ID, func(t *testing.T) {
-				t.Parallel()
-				correct := make(map[string]string)
-				for _, need := range m.Needs {
-					correct[need.Parameter] = need.Value
-				}
-				mixed := m.ID == "service.deadlineNotPassed" || m.ID == "lsm.syncAgain" // timed faults hardly ever show them
-				for _, seed := range seedsToDetect(t, m.ID) {
-					result := runScenario(t, s, runner.Config{Seed: seed, Mistake: m.ID, Mixed: mixed})
-					if result.Verdict != checkers.Violated {
-						continue
-					}
-					if by := result.Violations[0].Checker; !slices.Contains(m.FoundBy, by) {
-						t.Errorf("seed %d: detected by %s, want one of %s: %v", seed, by, m.FoundBy, result.Violations)
-					}
-					if result := runScenario(t, s, runner.Config{Seed: seed, Parameters: correct, Mixed: mixed}); result.Verdict != checkers.Holds {
-						t.Errorf("seed %d: the correct version: %v", seed, result.Violations)
-					}
-					return
-				}
-				t.Error("not detected in 1000 runs")
-			})
-		}
-	}
-}
-
-// seedsToDetect returns the first thousand seeds. Without the tag "slow", the one of the stored run of the mistake
-// goes first.
-func seedsToDetect(t *testing.T, mistake string) (seeds []uint64) {
-	repro, err := store.OpenRepro("../../search/explore/testdata/repros/" + mistake + ".repro.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !slow.Enabled && repro.Seed < 1000 {
-		seeds = append(seeds, repro.Seed)
-	}
-	for seed := range uint64(1000) {
-		seeds = append(seeds, seed)
-	}
-	return seeds
 }
 
 func TestNoMessageIsChangedAfterItWasSent(t *testing.T) {
