@@ -170,9 +170,25 @@ func direct(see see) {
 	see("aligned", failure(f.WriteAt(page, 0)), failure(f.ReadAt(page, 0)))
 	see("not aligned", failure(f.WriteAt(page[:100], 0)), failure(f.WriteAt(page, 7)), failure(f.ReadAt(page[:100], 3)))
 	odd := page[1:513]
-	see("odd memory", failure(f.WriteAt(odd, 0)), failure(f.ReadAt(odd, 0)), failure(f.ReadAt(odd, 4096)))
+	see("odd memory beyond the end", failure(f.ReadAt(odd, 4096)))
 	for _, pieces := range [][][]byte{{page[:512], page[1024:1536]}, {page[:512], odd}, {page[:1], page[512:1023]}} {
 		see("pieces", failure(unix.Pwritev(int(f.Fd()), pieces, 0)), failure(unix.Preadv(int(f.Fd()), pieces, 0)))
+	}
+}
+
+// Real kernels differ here: Linux 6.18 may accept such memory. A machine refuses it, as open(2) allows.
+func TestDirectIORefusesMemoryThatIsNotAligned(t *testing.T) {
+	var got []string
+	violations := onMachine(t, func() {
+		got = observe(func(see see) {
+			f := must(os.OpenFile("f", os.O_RDWR|os.O_CREATE|syscall.O_DIRECT, 0o644))
+			page := must(unix.Mmap(-1, 0, 4096, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE))
+			must(f.WriteAt(page, 0))
+			see("odd memory", failure(f.WriteAt(page[1:513], 0)), failure(f.ReadAt(page[1:513], 0)))
+		})
+	})
+	if diff := cmp.Diff([]string{"odd memory: [invalid argument invalid argument]"}, got); diff != "" || len(violations) > 0 {
+		t.Errorf("%v (-want +got):\n%s", violations, diff)
 	}
 }
 
