@@ -123,6 +123,7 @@ func TestSummarySaysWhyRunsNeedTheirOwnServer(t *testing.T) {
 		"truncate cache":                             "TRUNCATE",
 		"vacuum full t":                              "VACUUM",
 		"select lo_create(0)":                        "a large object",
+		"set local track_counts = off; select 2":     "track_counts = off",
 		"set local plan_cache_mode = auto; select 1": "another plan_cache_mode",
 	}
 	options := postgres.Options{Schema: shop.Schema + `create table audit (k int, writer int default pg_backend_pid());

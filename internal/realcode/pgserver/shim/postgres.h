@@ -32,6 +32,7 @@ OF_POSTGRES void errfinish(const char *file, int line, const char *function);
 // Settings.
 OF_POSTGRES int tcp_keepalives_idle, tcp_keepalives_interval, tcp_keepalives_count, tcp_user_timeout;
 OF_POSTGRES int synchronous_commit, plan_cache_mode, WalWriterDelay;
+OF_POSTGRES bool pgstat_track_counts;
 enum { SYNCHRONOUS_COMMIT_OFF = 0, PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN = 2 };
 struct config_generic { const char *name; }; // and more
 OF_POSTGRES struct config_generic **get_guc_variables(int *count); // 15 has no argument, and returns no copy

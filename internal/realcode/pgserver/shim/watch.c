@@ -90,7 +90,13 @@ static void watch_function(Oid function) {
 
 static bool has_loaded; // LOAD has added a library, which stays
 
+// Only the statistics tell which tables must be reloaded for the next run.
+static void watch_counting(void) {
+	if (!pgstat_track_counts) needs_own_server(LASTS, "track_counts = off");
+}
+
 static void watch_command(const char *tag) {
+	watch_counting();
 	if (is_among(tag, lasting_commands)) needs_own_server(LASTS, tag);
 	if (is_watched() && !strcmp(tag, "LOAD")) has_loaded = true;
 }
@@ -98,6 +104,7 @@ static void watch_command(const char *tag) {
 // In the other modes, a plan depends on how often the backend has run the statement of a function.
 static void watch_statement(void) {
 	if (plan_cache_mode != PLAN_CACHE_MODE_FORCE_CUSTOM_PLAN) needs_own_server(CACHES_PLANS, "another plan_cache_mode");
+	watch_counting();
 }
 
 // Returns the number of settings such as app.tenant. Once a session has set one, it exists for the rest of the process.
