@@ -14,6 +14,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/plugin/life"
+	"seedbed.example/internal/realcode/seeded"
 )
 
 // longestTool is the virtual time in which the command of [Host.FilesOf] must end.
@@ -88,6 +89,6 @@ func (w *Host) collectFiles(id engine.NodeID, name string, directory *simdisk.In
 			data = make([]byte, node.Size())
 			node.EachPart(func(offset int, part []byte) { copy(data[min(offset, len(data)):], part) })
 		}
-		made[name] = &fstest.MapFile{Data: data, Mode: node.Mode}
+		made[name] = &fstest.MapFile{Data: data, Mode: node.Mode, Sys: seeded.Simulated{}}
 	}
 }

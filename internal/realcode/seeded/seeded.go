@@ -18,10 +18,13 @@ import (
 // A File is a regular file, a directory or a symbolic link.
 type File struct {
 	Name     string      // its path
-	Mode     fs.FileMode // one of a few, so that a run does not depend on the umask of a checkout
+	Mode     fs.FileMode // one of a few, so that a run does not depend on the umask of a checkout; but see [Simulated]
 	Target   string      // of a symbolic link
 	Contents *Contents   // of a regular file
 }
+
+// Simulated is the [fs.FileInfo.Sys] of a file that comes from a simulated disk. Its mode is the same on each computer, and is kept.
+type Simulated struct{}
 
 // Equals reports whether another file, which may be nil, has the same mode and contents.
 func (f *File) Equals(other *File) bool {
@@ -101,9 +104,6 @@ func walk(files fs.FS) (all []File, err error) {
 }
 
 func read(files fs.FS, name string, entry fs.DirEntry) (File, error) {
-	if entry.IsDir() {
-		return File{Name: name, Mode: fs.ModeDir | 0o755}, nil
-	}
 	if entry.Type() == fs.ModeSymlink {
 		target, err := fs.ReadLink(files, name)
 		return File{Name: name, Mode: fs.ModeSymlink | fs.ModePerm, Target: target}, err
@@ -114,12 +114,19 @@ func read(files fs.FS, name string, entry fs.DirEntry) (File, error) {
 	}
 	file := File{Name: name, Mode: 0o644}
 	switch {
-	case !info.Mode().IsRegular():
+	case !info.Mode().IsRegular() && !info.IsDir():
 		return File{}, fmt.Errorf("%s has the mode %v: want a file, a directory or a symbolic link", name, info.Mode())
+	case info.Sys() == Simulated{}:
+		file.Mode = info.Mode()
+	case info.IsDir():
+		file.Mode = fs.ModeDir | 0o755
 	case info.Mode()&0o100 != 0:
 		file.Mode = 0o755
 	case info.Mode().Perm() == 0o600: // some programs refuse a key that others can read
 		file.Mode = 0o600
+	}
+	if info.IsDir() {
+		return file, nil
 	}
 	file.Contents, err = contentsOf(files, name, info.Size())
 	return file, err
