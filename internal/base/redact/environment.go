@@ -22,8 +22,13 @@ var firstSettings = os.Environ()
 
 var shell = sync.OnceValue(func() environment { return newEnvironment(firstSettings) })
 
-// shortest is the length of the shortest value that is hidden. Shorter ones are everywhere in a report by chance.
-const shortest = 6
+const (
+	// shortest is the length of the shortest value that is hidden. Shorter ones are everywhere in a report by chance.
+	shortest = 4
+
+	// shortestPart is the length from which a value is also hidden within a longer word, or if its end is cut off.
+	shortestPart = 6
+)
 
 // An environment has the texts that give its values away, by their first [shortest] bytes.
 type environment map[string][]giveaway
@@ -99,7 +104,7 @@ func (e environment) hide(text string) string {
 	for at := 0; at+shortest <= len(text); at++ {
 		for _, g := range e[text[at:at+shortest]] {
 			end := at + g.lengthIn(text[at:])
-			if end == at || end <= hiddenTo || isInNumber(text, at, end) || !g.isSecret() {
+			if end == at || end <= hiddenTo || isInNumber(text, at, end) || isShortPart(text, at, end) || !g.isSecret() {
 				continue
 			}
 			if at >= hiddenTo {
@@ -128,7 +133,7 @@ func (g giveaway) lengthIn(text string) int {
 	// The dots of the mark may have matched too.
 	n = len(strings.TrimRight(text[:n], "."))
 	rest := strings.TrimLeft(text[n:], "`\"'")
-	if strings.HasPrefix(rest, "...") || strings.HasPrefix(rest, "…") {
+	if n >= shortestPart && (strings.HasPrefix(rest, "...") || strings.HasPrefix(rest, "…")) {
 		return n
 	}
 	return 0
@@ -139,4 +144,10 @@ const digits = "0123456789"
 // isInNumber reports whether a range of a text is only a part of a longer number.
 func isInNumber(text string, from, to int) bool {
 	return strings.Trim(text[from:to], digits) == "" && (endsWithAny(text[:from], digits) || beginsWithAny(text[to:], digits))
+}
+
+// isShortPart reports whether a range of a text is too short to mean anything within the longer word that it is part of.
+func isShortPart(text string, from, to int) bool {
+	const ofWords = digits + "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+	return to-from < shortestPart && (endsWithAny(text[:from], ofWords) || beginsWithAny(text[to:], ofWords))
 }

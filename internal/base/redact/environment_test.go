@@ -52,10 +52,22 @@ func TestValuesOfTheShellAreHiddenAnywhere(t *testing.T) {
 	}
 }
 
+func TestShortSecretsOfTheShellAreHiddenAsWholeWords(t *testing.T) {
+	for name, value := range map[string]string{
+		"DB_PASSWORD": madeUp("hx|7Qz"), "X": madeUp("qJ|9z"), "CARD_PIN": madeUp("47|11"), "CODE": madeUp("483|920"), "Y": madeUp("902|1774"),
+	} {
+		useShell(t, name+"="+value)
+		got := Text("it has " + value + ", but not 1" + value + "0")
+		if got != "it has ***, but not 1"+value+"0" {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
 func TestHarmlessValuesOfTheShellChangeNothing(t *testing.T) {
 	for _, value := range []string{
 		"", "1", "true", "root", "postgres", "violated", "seedbed.example", "internal/base/redact", t.Name(), t.TempDir(),
-		madeUp("100|000"), madeUp("1.5|00s"), madeUp("1h3|0m0s"), madeUp("10.0.|0.1:8080"), madeUp("ser|ver3"),
+		madeUp("65|535"), madeUp("100|000"), madeUp("1.5|00s"), madeUp("1h3|0m0s"), madeUp("10.0.|0.1:8080"), madeUp("ser|ver3"),
 	} {
 		useShell(t, "SETTING="+value)
 		if text := "it has " + value + " here"; Text(text) != text {

@@ -32,15 +32,19 @@ func publicSettings(settings []string) string {
 
 var (
 	// A run makes these up, so the binary does not have them: counts, times, addresses, and the usual names of nodes.
-	smallNumbers = regexp.MustCompile(`^-?(?:\d{1,7}(?:[.,:]|[nuµm]?s|[mh]))*\d{0,7}$`)
+	// A number of six digits may be a one-time code, unless it is round.
+	smallNumbers = regexp.MustCompile(`^-?(?:(?:\d{1,7}(?:[.,:]|[nuµm]?s|[mh]))+\d{0,7}|\d{1,5}|\d{1,4}000)$`)
 	nameOfNode   = regexp.MustCompile(`^(?:node|server|client|worker|replica|machine|host)[-_ ]?\d{1,3}$`)
 )
+
+// namesCode matches the names of variables with a password or a code that may be short.
+var namesCode = regexp.MustCompile(`(?i)(?:^|_)(?:pin|[th]?otp|mfa|2fa|pass|pw|passcode)(?:_|$)`)
 
 // judge returns a function that reports whether a part of a variable's value is a secret. It returns nil if that is
 // harmless by its looks.
 func judge(name, value, part, public string) (isSecret func() bool) {
 	const long = 12 // an ordinary word, such as the password "postgres", is judged as in any other variable
-	named := hasWord(name, secretEndings...) || hasWord(name, ambiguousWords...)
+	named := hasWord(name, secretEndings...) || hasWord(name, ambiguousWords...) || namesCode.MatchString(name)
 	switch {
 	case named && part == value && len(value) >= long:
 		return func() bool { return true }
@@ -48,6 +52,8 @@ func judge(name, value, part, public string) (isSecret func() bool) {
 		return nil
 	case !named && (smallNumbers.MatchString(part) || nameOfNode.MatchString(part)):
 		return nil
+	case part == value && strings.Trim(part, digits) == "": // a binary has many numbers by chance
+		return func() bool { return true }
 	}
 	return sync.OnceValue(func() bool {
 		if _, err := os.Stat(value); err == nil { // a report names the files that it has read and written
