@@ -94,27 +94,6 @@ func shuffled(d *choice.Stream, n int) []sim.NodeID {
 	return nodes
 }
 
-// restarted returns the first input of a node that starts again after a kill. As in Maelstrom, that is only init. Nobody waits
-// for the answer.
-func (c *cluster) restarted(node string) string {
-	delete(c.unread, node)
-	c.deafUntil[node] = c.world.Now() + lastStart // which is the time that init has at the first start
-	m := newMessage("c0", node, "init", fields{"msg_id": 0, "node_id": node, "node_ids": c.nodes})
-	c.route(m)
-	return m.line()
-}
-
-// received returns the lines that a node can read now that a message has arrived. One that has just started again gets only
-// the answers of services, which its handler of init may need.
-func (c *cluster) received(node string, m *message) string {
-	sender := int(c.addresses[m.src])
-	isOfService := len(c.nodes) < sender && sender <= c.servers
-	if c.world.Now() < c.deafUntil[node] && !isOfService {
-		return ""
-	}
-	return c.input(node, m)
-}
-
 // outage cuts all nodes off from each other, from after the first operations until the time limit. It outlasts nodes
 // that repeat a message only so often.
 func (c *cluster) outage() faults.Plan {

@@ -50,3 +50,12 @@ func TestKilledNodesGetInitAgainAndPausedOnesKeepTheirState(t *testing.T) {
 		}
 	}
 }
+
+func TestKilledNodeAnswersItsBacklog(t *testing.T) {
+	// Each kill is far shorter than the timeout of a client, and each node has two clients.
+	r := run(t, hunt(t, "echo", "", "nemesis=kill nemesis-interval=500ms span=10s operations=100"), 0, false)
+	unanswered := r.Operations - r.Answered
+	if r.Injected["kill"] < 5 || unanswered > 1 {
+		t.Errorf("%d of %d operations have no answer after %v", unanswered, r.Operations, r.Injected)
+	}
+}
