@@ -77,3 +77,29 @@ func TestSecondNodeHasTheVersionOfItsServer(t *testing.T) {
 func TestServerWithAnotherVersionIsStillAMember(t *testing.T) {
 	mustHold(t, upgrading(t, bug{}, majority, []sim.NodeID{3}, 1, 2))
 }
+
+// A proxy is a server of another program.
+type proxy struct{}
+
+func (proxy) Start(sim.Env)                   {}
+func (proxy) Receive(sim.NodeID, sim.Message) {}
+
+// The leader a tells nobody. A member that runs another version may know what a has promised, but a proxy can't.
+func TestOnlyVersionsWithTheTypeOfTheGroupMakeAMember(t *testing.T) {
+	member := func() sim.Node { return &server{bug: bug{noQuorum: true}, all: []sim.NodeID{1}} }
+	withThird := func(first, second func() sim.Node) *runner.Result {
+		s := scenarios.New("third", func(w *sim.World) scenarios.Setup {
+			w.AddNode("a", member)
+			w.AddNode("b", member)
+			messages := []sim.Message{raise{}}
+			w.AddVersions("c", sim.Version{New: first, Messages: messages}, sim.Version{New: second, Messages: messages})
+			majority(w, invariant.Of[*server](w))
+			w.Go("client", func(p *sim.Process) { _, _ = p.Call(1, raise{}, time.Second) })
+			return scenarios.Setup{}
+		})
+		return run(t, runner.Unwrap(s), runner.Config{Plan: faults.Plan{}})
+	}
+	other := func() sim.Node { return proxy{} }
+	mustViolate(t, withThird(other, other), "a sends committed")
+	mustHold(t, withThird(other, member))
+}

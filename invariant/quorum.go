@@ -60,7 +60,7 @@ func (g *Group[S]) quorumSize(m sim.Message, members int) int {
 
 // memberSets returns the sets of servers among which quorums are counted. By default there is one, with the servers whose
 // nodes have the type of the group. That type is not known of a server that has never started, so the caller decides about
-// those. A server with versions may be a member while its node has another type.
+// those. A server with versions is a member if any of them has that type.
 func (g *Group[S]) memberSets(m sim.Message, sender S, withUnstarted bool) [][]sim.NodeID {
 	switch {
 	case g.Quorums != nil:
@@ -73,13 +73,21 @@ func (g *Group[S]) memberSets(m sim.Message, sender S, withUnstarted bool) [][]s
 	var members []sim.NodeID
 	for _, server := range g.world.Servers() {
 		a := g.world.Actor(server)
-		_, hasType := g.stateOf(a.LastNode)
 		isUnstarted := a.NewNode != nil && a.LastNode == nil
-		if hasType || versions.OfNode(g.world.World, server) || withUnstarted && isUnstarted {
+		if g.isOfType(a.LastNode) || g.hasVersionWithType(server) || withUnstarted && isUnstarted {
 			members = append(members, server)
 		}
 	}
 	return [][]sim.NodeID{members}
+}
+
+// hasVersionWithType reports whether a version of a server has the type of the group, as far as that is known.
+func (g *Group[S]) hasVersionWithType(server sim.NodeID) bool {
+	if !versions.OfNode(g.world.World, server) {
+		return false
+	}
+	nodes, isKnown := g.world.NodesOfVersions(server)
+	return !isKnown || slices.ContainsFunc(nodes, g.isOfType)
 }
 
 // isAmong reports whether enough members are among some servers.

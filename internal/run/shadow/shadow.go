@@ -30,6 +30,9 @@ type Nodes struct {
 	*engine.World
 	Examined *watch.Examination // of the world
 
+	wantsVersions bool
+	versionNodes  map[sim.NodeID][]engine.Node // see [Nodes.NodesOfVersions]
+
 	wanted  bool
 	twin    *engine.World // nil if there is none
 	lacking string        // why there is none
@@ -69,7 +72,7 @@ func (w *Nodes) SparesSecondNodes() bool { return surroundings.Of(w.World).Spare
 
 // NeedsTwin reports whether a world that has just been built is to become the twin of one that is built again.
 func (w *Nodes) NeedsTwin() bool {
-	return w.wanted && len(w.Violations()) == 0 && w.whyNoTwin() == ""
+	return (w.wanted || len(w.wantedVersions()) > 0) && len(w.Violations()) == 0 && w.whyNoTwin() == ""
 }
 
 // whyNoTwin returns why a world that has just been built can have no twin, or "".
@@ -92,6 +95,7 @@ func (w *Nodes) SetTwin(twin *engine.World, allows func(kind faultkind.ID, serve
 	w.twin, w.allows, w.lacking = twin, allows, w.whyNoTwin()
 	if twin != nil {
 		w.Observe(engine.Closing, engine.ObserverFunc(func(engine.Event) { twin.Close() }))
+		w.makeVersionNodes()
 	}
 }
 
