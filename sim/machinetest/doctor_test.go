@@ -3,6 +3,7 @@
 package machinetest
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"strings"
@@ -79,4 +80,26 @@ func TestHashesDoNotDependOnWhereTheSourcesAre(t *testing.T) {
 	if hashes("m/m.go:7: failed")[0] == hashes("m/m.go:7: succeeded")[0] {
 		t.Error("the trace hash does not cover the length of other output")
 	}
+}
+
+// A dozen has many fields, and only the next test encodes one.
+type dozen[T any] struct{ A, B, C, D, E, F, G, H, I, J, K, L T }
+
+func TestRunThatFillsSharedCachesIsLikeLaterOnes(t *testing.T) {
+	var wide struct {
+		Texts   dozen[dozen[string]]
+		Numbers dozen[dozen[[]int]]
+		Flags   dozen[dozen[map[string]*bool]]
+		Others  dozen[dozen[dozen[float32]]]
+	}
+	took := func() []string {
+		return run(t, time.Second, func(w *sim.World) sim.NodeID {
+			return w.Machine("a", func() {
+				began := time.Now()
+				json.Marshal(wide)
+				fmt.Println(time.Since(began))
+			})
+		})
+	}
+	equal(t, took(), took()...)
 }
