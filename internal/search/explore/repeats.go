@@ -48,7 +48,7 @@ func (s *samples) offer(o *executor.Outcome) {
 		return
 	}
 	config := o.Config
-	config.Guard, config.Decisions, config.Sweep = false, nil, 0 // they only watch a run
+	config.Guard, config.Decisions = false, nil // they only watch a run, whereas a sweep may reorder the calls of a program
 	*s = append(*s, sample{config, o.Hash, o.Counts.Events})
 }
 
