@@ -192,6 +192,9 @@ func (p *property) rerunInWorld(t testing.TB, file string, repro *store.Repro, c
 		if request.Shrink {
 			t.Log("It is not shrunk, since the test ignores it.")
 		}
+	case replay.IsOtherBug: // the file still guards against its own
+		p.fail(t, failureOf(replay), summary, command)
+		return true, ""
 	case replay.Renewal != "":
 		p.outdated = file
 		p.fail(t, failureOf(replay), summary, command)

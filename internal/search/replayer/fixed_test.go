@@ -57,6 +57,22 @@ func TestAnyViolationNearTheSavedRunFails(t *testing.T) {
 	}
 }
 
+func TestOtherBugNearTheSavedRunIsNotCalledTheSavedOne(t *testing.T) {
+	repro := savedTicket(t)
+	repro.Overrides = nil
+	for rare, want := range map[uint64]string{1000: "is fixed", 900: "still fails"} {
+		s := ticketing("ticket", func(p *sim.Process, ticket uint64) {
+			p.Always("good luck", ticket < rare)
+			p.Never("another bug", ticket > 0 && ticket < 900)
+		})
+		replay := renew(t, repro, s)
+		summary := replay.Summary(repro)
+		if replay.Result.Verdict != checkers.Violated || !strings.HasPrefix(summary, want) {
+			t.Errorf("the file %s, and its run %s; want that it %s", summary, replay.Result.Verdict, want)
+		}
+	}
+}
+
 func TestFaultThatNoRunInjectsLeavesTheFileUnknown(t *testing.T) {
 	writing := func(writes bool) *runner.Scenario {
 		return runner.New("writing", func(w *sim.World) runner.Setup {

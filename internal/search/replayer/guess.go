@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"seedbed.example/checkers"
@@ -176,6 +177,9 @@ func (s *search) fails(violations []checkers.Violation) bool {
 	if s.Mistake != "" { // the file is about one of the symptoms of its bug
 		return s.matches(checkers.Violated, violations) && !judge.Known(s.how.Ignore, violations)
 	}
+	if s.onlyOwnChecker && !s.hasOwnChecker(violations) {
+		return false
+	}
 	if len(violations) > 0 && checkname.Is(violations[0].Checker, checkname.Script) { // a guess has left out a step that others need
 		return false
 	}
@@ -185,4 +189,9 @@ func (s *search) fails(violations []checkers.Violation) bool {
 		return false
 	}
 	return len(violations) > 0 && !judge.Known(s.how.Ignore, violations)
+}
+
+// hasOwnChecker reports whether the checker of the saved violation has found one of some others.
+func (r savedRun) hasOwnChecker(violations []checkers.Violation) bool {
+	return slices.ContainsFunc(violations, func(v checkers.Violation) bool { return v.Checker == r.Violation.Checker })
 }

@@ -146,7 +146,25 @@ func (r savedRun) renew(ctx context.Context, how Options, replay *Replay) (*Repl
 		}
 		return replay, nil
 	}
-	return s.repeatFound(ctx)
+	if today.hasOwnChecker(s.found.Violations) {
+		return s.repeatFound(ctx)
+	}
+
+	// That may be another bug, which says nothing about the saved one.
+	own := today.newSearch(how, replay)
+	own.onlyOwnChecker = true
+	if err := own.run(ctx, numberings); err != nil {
+		return nil, err
+	}
+	if own.found != nil {
+		return own.repeatFound(ctx)
+	}
+	other, err := s.repeatFound(ctx)
+	if err != nil {
+		return nil, err
+	}
+	other.IsOtherBug = !replay.Stale || own.coversFile()
+	return other, nil
 }
 
 // repeatFound makes the run that the search has found again, for its verdict.

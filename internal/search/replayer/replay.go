@@ -38,6 +38,9 @@ type Replay struct {
 	Renewal string // how [Renew] came to a run that fails again; "" if Result is the run of the file
 	Nearby  int    // number of runs near that of the file that [Renew] has tried
 
+	// IsOtherBug says that the saved violation is gone, and that Result is a run near it which another checker fails.
+	IsOtherBug bool
+
 	// AboutList is a sentence without its period, if the list of steps of the file no longer runs as it was saved.
 	AboutList string
 

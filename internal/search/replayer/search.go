@@ -23,6 +23,8 @@ type search struct {
 	survey *survey
 	names  renamer
 
+	onlyOwnChecker bool // it passes over the violations of other checkers than the saved one
+
 	first int // the number of the run with which each part of the search begins
 
 	searched

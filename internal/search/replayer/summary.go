@@ -28,10 +28,12 @@ func (r *Replay) failure(repro *store.Repro) string {
 	switch {
 	case saved == nil:
 		return "fails, but its run held when it was saved"
+	case r.IsOtherBug:
+		return "is fixed: neither its run nor those near it violate " + saved.Checker + ". But there is another failure: " + r.Renewal
 	case r.Renewal != "":
 		return "still fails: its own run holds, but " + r.Renewal
 	case !r.SameViolation:
-		return "still fails in another way: the saved run violated " + strings.TrimSuffix(saved.Checker+", "+saved.Kind, ", ")
+		return "now fails in another way: the saved run violated " + strings.TrimSuffix(saved.Checker+", "+saved.Kind, ", ")
 	case hasTwoRuns && r.OnlyListFails():
 		return "still fails with its list of steps, but no longer with its plan"
 	case hasTwoRuns && !r.ListFails:
