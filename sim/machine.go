@@ -48,9 +48,13 @@ type Command struct {
 	// use the network as a function of [Process.Run] may. No fault of the network comes between it and the server.
 	//
 	// It is called every two seconds, with a timeout of one. After three errors in a row the server gets SIGTERM, and
-	// SIGKILL three seconds later, and then starts again. In the first 15 seconds after a start, errors count only once the
-	// probe has succeeded.
+	// SIGKILL three seconds later, and then starts again. That counts as an exit with an error: it excuses no loss of data, and a
+	// server that is restarted for ever violates liveness.
 	Probe func(ctx context.Context, host string) error
+
+	// StartsWithin is how long a start may take, as a startup probe says in Kubernetes. During that time, errors of Probe count
+	// only once it has succeeded. The default is Setup.Bound or 30 seconds, whichever is longer.
+	StartsWithin time.Duration
 }
 
 // Machine adds a server that runs an unmodified Go program, and starts it. Main may use goroutines,
@@ -96,8 +100,8 @@ func (w *World) Program(name string, c Command, otherVersions ...Command) NodeID
 }
 
 // FilesOf runs a command that writes files and exits, such as "init" or "testnet", and returns the files of its machine, for
-// [Command.Files]. Call it while the world is built. The command runs only once for all runs, without faults, a day before
-// they begin. Its random numbers, such as keys, are the same each time. If it fails, so does the test.
+// [Command.Files], with their modes. Call it while the world is built. The command runs only once for all runs, without faults, a
+// day before they begin. Its random numbers, such as keys, are the same each time. If it fails, so does the test.
 func (w *World) FilesOf(c Command) fs.FS { return w.host().FilesOf(host.Command(c)) }
 
 // ClientProgram adds a client that runs the binary of a main package once. Its exit code is its verdict: any but 0 is a

@@ -83,7 +83,7 @@ func (v *view) findMembers(batch *record) (present, absent []string, err error) 
 
 // isAtomic checks that all things of a batch are there, or none. That also holds for one which is too young to be saved.
 func (v *verifier) isAtomic(batch *record) bool {
-	if v.endedBadlySince(batch.creation.began) || v.hasExcusedLoss {
+	if v.endedBadlySince(batch.creation.began) || v.client.MayHaveExpired(batch.creation.began) {
 		return true
 	}
 	if v.checkedAsDurable(batch.members[0]) {
@@ -101,6 +101,8 @@ func (v *verifier) isAtomic(batch *record) bool {
 	switch {
 	case err != nil:
 		return v.reportUnavailable(err)
+	case partial && v.client.MayHaveExpired(batch.creation.began): // its things may expire one after the other
+		return true
 	case partial:
 		return v.reportWrong(atomicity, "partial batch", batch, "the batch "+batch.label()+" must be all or nothing", seen)
 	}

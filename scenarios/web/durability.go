@@ -17,7 +17,7 @@ func (v *verifier) lasts(r *record) bool {
 	}
 	r.Host = v.drawHost() // any of them must have it
 	asked := v.world.Now()
-	if v.hasExcusedLoss && !r.deleted {
+	if !r.deleted && v.client.MayHaveExpired(r.creation.began) {
 		v.glanceAt(r)
 		return true
 	}
@@ -32,19 +32,23 @@ func (v *verifier) lasts(r *record) bool {
 		v.countLasting(r, asked)
 	case v.excused(r): // a server has ended in the meantime
 		v.count("", evidence.ExcusedChanges)
-	case v.excusesLoss(r, seen):
+	case v.excusesLoss(r, seen, v.firstWrong):
 	default:
 		return v.reportLoss(r, seen)
 	}
 	return true
 }
 
-// glanceAt looks once for a thing whose absence would be excused. If it is there, the later checks can examine it.
+// glanceAt looks once for a thing that may have expired. If it is there, the later checks can examine it.
 func (v *verifier) glanceAt(r *record) {
+	asked := v.world.Now()
 	seen, err := v.view.find(r)
-	if err == nil && seen.there {
-		r.seen = &seen
+	if err != nil || !seen.there {
+		v.count("", evidence.Expired)
+		return
 	}
+	r.seen = &seen
+	v.countLasting(r, asked)
 }
 
 // excuseFor returns the [evidence.Item.What] for a thing that may or may not be there, and otherwise "".

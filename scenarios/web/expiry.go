@@ -5,24 +5,22 @@ import (
 	"io/fs"
 	"net"
 	"net/http"
-	"slices"
+	"time"
+
+	"seedbed.example/internal/run/claims"
 )
 
-// The search lets things get older than the test has asked for, and a correct service may let them expire.
-// This file recognizes that symptom. The run decides whether it excuses it, and tests that with a control.
-//
-// A saved failure is replayed without this excuse, and must be the same run. So no function here makes a request.
+// This file recognizes the symptoms of expiry. The run decides whether the test allows it: see [scenarios.Setup.Lifetime].
 
-// excusesLoss reports whether the run passes over a thing that should be there, and is not.
-func (s *session) excusesLoss(r *record, seen sighting) bool {
-	isOfClient := slices.Contains(s.records, r) // the things of the last trial are too new to expire
-	return !r.deleted && isOfClient && !seen.cutShort && s.excusesAbsence()
+// excusesLoss reports whether the test allows a thing to be absent since some time, although it was created.
+func (s *session) excusesLoss(r *record, seen sighting, since time.Duration) bool {
+	return !r.deleted && !seen.cutShort && s.client.ExcusesAbsence(claims.Absence{Written: r.creation.began, Missed: since})
 }
 
-func (s *session) excusesAbsence() bool {
-	excused := s.client.ExcusesAbsence(s.firstWrong)
-	s.hasExcusedLoss = s.hasExcusedLoss || excused
-	return excused
+// excusesError reports whether the test allows the error of the latest call, because something may have expired. That may be as
+// old as the service.
+func (s *session) excusesError(err error) bool {
+	return s.mayMeanExpiry(err) && s.client.ExcusesAbsence(claims.Absence{Missed: s.firstWrong})
 }
 
 // mayMeanExpiry reports whether the error of the latest call may say that something has expired: a token of the test, or a

@@ -28,7 +28,7 @@ func (u *user) readAtOnce(r *record) {
 	case u.excuseFor(r) != "": // the last checks count it
 	case !u.provesAbsence(seen, r):
 		u.count("", evidence.ExcusedReads)
-	case u.excusesLoss(r, seen):
+	case u.excusesLoss(r, seen, u.world.Now()):
 	default:
 		when := "right after that"
 		if len(u.endingsBetween(r.creation.began, u.world.Now())) > 0 { // so it may be lost, and not only late

@@ -99,9 +99,9 @@ func (v *verifier) lookAgainAt(r *record) (finding, error) {
 // lateLoss is the kind of the violation for a thing that is gone after the rest.
 const lateLoss = "lost creation"
 
-// lossOf returns the finding for such a thing, or none if the run excuses it.
+// lossOf returns the finding for such a thing, or none if the test excuses it.
 func (v *verifier) lossOf(lost *record, seen sighting) finding {
-	if !seen.cutShort && v.excusesAbsence() {
+	if v.excusesLoss(lost, seen, v.firstWrong) {
 		return finding{}
 	}
 	return finding{durability, lateLoss, lost.wasAcknowledged(), seen}

@@ -39,7 +39,7 @@ func (s *session) verify() {
 	passed := all(v.steps, v.keepsPromises) && all(v.records, v.canBeDeleted) && all(v.things(), v.isSingle)
 	switch {
 	case !passed:
-	case v.late != nil:
+	case v.late != nil && !s.client.MayBeLate():
 		v.reportLateness()
 	case s.client.AwaitRest():
 		v.lookAgain()
@@ -127,7 +127,7 @@ func (v *verifier) serves(t *trial) bool {
 
 // reportUnavailable returns false, as each report of a check does. So it also ends the checks if the error is excused.
 func (v *verifier) reportUnavailable(err error) bool {
-	if v.mayMeanExpiry(err) && v.excusesAbsence() {
+	if v.excusesError(err) {
 		return false
 	}
 	when := "again after the faults"
@@ -135,7 +135,8 @@ func (v *verifier) reportUnavailable(err error) bool {
 		when = "when it has come to rest"
 	}
 	a := accusation{checker: checkname.Liveness, kind: "unavailable", symptom: err.Error(), mayRecover: !failedToConnect(err)}
-	return v.accuse(a, "the service does not serve %s, for %v: %v", when, v.patience, err)
+	a.mayBeLate = v.client.MayBeLate()
+	return v.accuse(a, "the service does not serve %s, for %v: %v", when, v.patience+v.waitedLonger, err)
 }
 
 // reportWrong reports what an inquiry has seen, although the premise says otherwise.

@@ -6,17 +6,10 @@ import (
 	"time"
 
 	"seedbed.example/internal/base/checkname"
+	"seedbed.example/internal/run/claims"
 )
 
-// In a review, a check that fails goes on beyond the bound, to tell late from never. Virtual time costs as much as the
-// servers do in it, so an idle service gets more of it than a busy one.
-var overtimes = []struct {
-	length time.Duration
-	events uint64
-}{
-	{20 * time.Minute, 20_000}, // for leases, and for TCP to give up
-	{2 * time.Hour, 2_000},     // for hourly jobs
-}
+// In a review, a check that fails goes on beyond its deadline, to tell late from never.
 
 // A wrongAnswer is the error of an attempt that the service has answered.
 type wrongAnswer string
@@ -51,8 +44,7 @@ func (v *verifier) persist(about string, attempt func() error) error {
 		if isWrongAnswer(err) && !answered {
 			v.firstWrong, answered = v.world.Now(), true
 		}
-		mayBeLate := v.thorough && isWrongAnswer(err) && !v.hasRested // what is wrong after a rest has had its time
-		if last && mayBeLate {
+		if last && v.thorough && v.mayBeLate(err) {
 			err = v.persistLonger(lateness{about: about, symptom: err}, began, attempt)
 		}
 		if err == nil {
@@ -65,6 +57,14 @@ func (v *verifier) persist(about string, attempt func() error) error {
 		wait.Pause(min(pause, deadline-v.world.Now()))
 		v.refresh()
 	}
+}
+
+// mayBeLate reports whether a longer wait could change the verdict or its message, after an attempt has had a result.
+func (v *verifier) mayBeLate(err error) bool {
+	if isWrongAnswer(err) {
+		return !v.hasRested // what is wrong after a rest has had its time
+	}
+	return err != nil && !lacksID(err) && v.client.MayBeLate()
 }
 
 // insist makes an attempt, and in a review repeats it at once after an error. A service with a pool of stale connections
@@ -92,29 +92,25 @@ func (v *verifier) refresh() {
 // persistLonger goes on after the bound. A success is not reported at once, since another thing may be lost for good.
 func (v *verifier) persistLonger(late lateness, began time.Duration, attempt func() error) error {
 	w := v.world
-	bound, events := w.Now(), w.Counts().Events
-	affordable := func() bool {
-		for _, o := range overtimes {
-			if w.Now()-bound < o.length && w.Counts().Events-events < o.events {
-				return true
-			}
-		}
-		return false
-	}
+	bound := w.Now()
 	const stride = 15 * time.Second
-	longest := overtimes[len(overtimes)-1].length
 	wait := v.client.BeginWait(bound)
+	extension := wait.Extend()
 	err := late.symptom
-	for err != nil && affordable() {
+	for err != nil && extension.GoesOn() {
 		v.process.Run(v.http.CloseIdleConnections) // whose keep-alive probes would cost more than an idle service does
-		twiceAsLong := began + 2*(w.Now()-began)
-		for w.Now() < twiceAsLong && affordable() {
+		next := began + 2*(w.Now()-began)
+		if !wait.IsHasty() { // the time of the recovery is reported, so it is worth more attempts
+			next = w.Now() + max(stride, extension.Length()/4)
+		}
+		for w.Now() < next && extension.GoesOn() {
 			if wait.IsHasty() {
-				wait.Pause(min(twiceAsLong, bound+longest) - w.Now())
+				wait.Pause(min(next, bound+claims.Horizon) - w.Now())
 			} else {
 				v.sleepUntil(w.Now() + stride)
 			}
 		}
+		v.progressed()
 		v.refresh()
 		err = attempt()
 	}

@@ -164,7 +164,7 @@ func TestServerThatEndsAtOnce(t *testing.T) {
 			"a has exited with status 0 as soon as it started.\nIts last output:\n  leaving with 0"},
 		"with a client": {func(w *sim.World) []sim.NodeID {
 			w.Program("a", usage)
-			w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
+			w.Go("client", func(p *sim.Process) { p.Sleep(24 * time.Hour) })
 			return nil
 		}, "a: it has exited with status 0\nIts last output:\n  leaving with 0"},
 		"it may": {func(w *sim.World) []sim.NodeID { return []sim.NodeID{w.Program("a", usage)} }, ""},

@@ -26,7 +26,7 @@ func stuckReport(t *testing.T, setup scenarios.Setup, addServers func(w *sim.Wor
 	t.Helper()
 	scenario := runner.Unwrap(scenarios.New("stuck", func(w *sim.World) scenarios.Setup {
 		addServers(w)
-		w.Go("client", func(p *sim.Process) { p.Sleep(time.Hour) })
+		w.Go("client", func(p *sim.Process) { p.Sleep(24 * time.Hour) })
 		return setup
 	}))
 	var results [2]*runner.Result

@@ -47,7 +47,7 @@ func frontOf(outside bool, newCall backendCall) *runner.Scenario {
 		w.Go("client", func(p *sim.Process) {
 			client := web.Client(p, time.Second)
 			for served := false; !served || w.Now() < 6*time.Second; {
-				p.Sleep(max(w.Now()/10, time.Second/4))
+				p.Sleep(min(max(w.Now()/10, time.Second/4), time.Minute)) // a longer pause would let an idle connection be closed
 				answer, err := client.Get(fmt.Sprint("http://front/?at=", w.Now().Milliseconds()))
 				served = err == nil && answer.StatusCode == http.StatusOK
 			}
@@ -114,9 +114,9 @@ func TestCloudFindsAndExplains(t *testing.T) {
 	}
 }
 
-func TestDefaultSearchKillsConnectionsUnlessTheBoundIsStated(t *testing.T) {
+func TestDefaultSearchKillsConnectionsWithAnyBound(t *testing.T) {
 	const deadConnectionsStyle = 23
-	for bound, want := range map[time.Duration]bool{0: true, 20 * time.Second: false} {
+	for _, bound := range []time.Duration{0, 20 * time.Second} {
 		lacksPings := frontOf(true, withTimeout("https://backend"))
 		inCloud := lacksPings.Build
 		lacksPings.Build = func(w *sim.World, values runner.Values, mistake string) runner.Setup {
@@ -128,8 +128,8 @@ func TestDefaultSearchKillsConnectionsUnlessTheBoundIsStated(t *testing.T) {
 			r := mustRun(t, lacksPings, inStyle(deadConnectionsStyle, seed))
 			found = found || hasKind(r.Plan, "blackhole") && r.Verdict == checkers.Violated
 		}
-		if found != want {
-			t.Errorf("with the bound %v, a dead connection fails the service: %v", bound, found)
+		if !found {
+			t.Errorf("with the bound %v, no dead connection fails the service", bound)
 		}
 	}
 }

@@ -92,7 +92,7 @@ func TestLossCountsOnlyIfTheControlFindsTheThings(t *testing.T) {
 			listing(allNames)(s, out, r)
 		}
 	}
-	mustEnd(t, runWithCrash(t, shelfService(putAndList, expiring)), "unknown", "If things expire")
+	mustEnd(t, runWithCrash(t, shelfService(putAndList, expiring)), "unknown", "setup.Lifetime = ")
 
 	forgetful := listing(func(s *shelf) []string { return s.names[s.old:] })
 	mustEnd(t, runWithCrash(t, shelfService(putAndList, forgetful)), "lost creation", "it is no better 2h")
@@ -129,7 +129,9 @@ func TestLateIsNotLost(t *testing.T) {
 			}
 			return slices.Concat(s.names[:s.old-lost], s.names[s.old:])
 		})
-		r := runWithCrash(t, shelfService(putAndList, slowRecovery))
+		s := shelfService(putAndList, slowRecovery)
+		mustEnd(t, runWithCrash(t, s), []string{"holds", "lost creation"}[lost])
+		r := runWithCrash(t, changed(s, func(setup *runner.Setup) { setup.Bound = 30 * time.Second }))
 		mustEnd(t, r, kind)
 		if strings.Contains(fmt.Sprint(r.Violations), "Setup.Bound") != (kind == "late") {
 			t.Errorf("got %v", r.Violations)

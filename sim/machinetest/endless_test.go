@@ -4,6 +4,7 @@ package machinetest
 
 import (
 	"errors"
+	"os"
 	"testing"
 	"time"
 
@@ -42,4 +43,17 @@ func TestEndlessCodeIsNamed(t *testing.T) {
 func TestMemoryThatIsNotTouchedDoesNotCount(t *testing.T) {
 	lines := run(t, time.Second, func(w *sim.World) sim.NodeID { return w.Program("a", habit("has a ballast")) })
 	equal(t, lines, "done 0", "the program has ended")
+}
+
+func TestFileThatIsWrittenAgainAndAgainIsNotEndless(t *testing.T) {
+	lines := run(t, 5*time.Minute, func(w *sim.World) sim.NodeID {
+		return w.Machine("a", func() {
+			image := make([]byte, 16<<20)
+			for range 40 {
+				time.Sleep(5 * time.Second)
+				os.WriteFile("/image", image, 0o666)
+			}
+		})
+	})
+	equal(t, lines, "the program has ended")
 }

@@ -19,7 +19,6 @@ import (
 	"seedbed.example/scenarios"
 	"seedbed.example/scenarios/web"
 	"seedbed.example/sim"
-	"seedbed.example/sim/choice"
 	"seedbed.example/sim/history"
 )
 
@@ -35,15 +34,14 @@ func atMinute(change func(*poller)) func(*poller) {
 
 var losesAll = atMinute(func(p *poller) { p.names = nil })
 
-func TestThingsMayExpireInARestThatNobodyHasAskedFor(t *testing.T) {
+func TestThingsMayExpireOnlyIfTheTestSaysSo(t *testing.T) {
 	keepsNewest := atMinute(func(p *poller) { p.names = p.names[len(p.names)-5:] })
 	evicts := atMinute(func(p *poller) { p.names = slices.Delete(p.names, 5, 10) })
-	asks := func(_ *poller, s *scenarios.Setup) { s.Rest = 2 * time.Minute }
 	for _, poll := range []func(*poller){losesAll, keepsNewest, evicts} {
-		r := mustRun(t, pollerService(web.Service{Idempotent: true}, poll, nil), resting())
-		mustEnd(t, r, "holds", "1 run was excused for things that were gone")
-		contains(t, omissionsOf(r), "set Setup.Rest")
-		mustEnd(t, mustRun(t, pollerService(web.Service{}, poll, asks), resting()), "lost creation")
+		s := pollerService(web.Service{Idempotent: true}, poll, nil)
+		mustEnd(t, mustRun(t, s, outlasting()), "unknown", "setup.Lifetime = ")
+		mustEnd(t, mustRun(t, lasting(50*time.Second, s), outlasting()), "holds", missedOldData)
+		mustEnd(t, mustRun(t, lasting(time.Hour, s), outlasting()), "lost creation")
 	}
 }
 
@@ -64,18 +62,17 @@ func TestLossIsNotExcusedByALaterExpiry(t *testing.T) {
 	const never = 24 * time.Hour
 	for _, test := range []struct {
 		lifetime, job time.Duration
-		look          uint64
 		want          string
 	}{
-		{40 * time.Minute, 10 * time.Minute, 0, "lost creation"},
-		{10 * time.Minute, 2 * time.Minute, 5, "lost creation"}, // which is after two and a half minutes
-		{10 * time.Minute, never, 5, "holds"},
-		{2 * time.Minute, never, 5, "holds"},
-		{16 * time.Minute, 14 * time.Minute, 0, "holds"}, // that is about the same age
+		{40 * time.Minute, 10 * time.Minute, "lost creation"},
+		{10 * time.Minute, 2 * time.Minute, "lost creation"},
+		{10 * time.Minute, 9 * time.Minute, "lost creation"},
+		{10 * time.Minute, never, "holds"},
+		{2 * time.Minute, never, "holds"},
 	} {
 		config := resting()
-		config.Overrides = append(config.Overrides, earlierLook(test.look))
-		r := mustRun(t, expiring(test.lifetime, test.job), config)
+		config.Overrides = append(config.Overrides, withinLifetime(1))
+		r := mustRun(t, lasting(test.lifetime-5*time.Second, expiring(test.lifetime, test.job)), config)
 		if kindOf(r) != test.want {
 			t.Errorf("%+v: got %s %v", test, kindOf(r), r.Violations)
 		}
@@ -94,12 +91,8 @@ func TestWrongClockMakesNoExpiryALoss(t *testing.T) {
 	}
 	config := resting()
 	config.Plan = readPlan(t, `{"at":"1s","for":"3s","fault":"clockjump","node":1,"by":"-2m"}`)
-	config.Overrides = append(config.Overrides, earlierLook(7))
-	mustEnd(t, mustRun(t, shelfService(putAndList, handler), config), "holds", "1 run was excused")
-}
-
-func earlierLook(value uint64) choice.Override {
-	return choice.Override{Key: choice.Key{Domain: "rest", Subject: "earlier look"}, Value: value}
+	config.Overrides = append(config.Overrides, withinLifetime(1))
+	mustEnd(t, mustRun(t, lasting(3*time.Minute, shelfService(putAndList, handler)), config), "holds", missedOldData)
 }
 
 func TestExpiryExcusesNothingElse(t *testing.T) {
@@ -111,7 +104,7 @@ func TestExpiryExcusesNothingElse(t *testing.T) {
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, afterCrash, nil), resting()), "lost creation")
 
 	alsoRetries := atMinute(func(p *poller) { p.names = append(p.names[5:], p.names[10]) })
-	mustEnd(t, mustRun(t, pollerService(web.Service{Idempotent: true}, alsoRetries, nil), resting()), "duplicate")
+	mustEnd(t, mustRun(t, lasting(50*time.Second, pollerService(web.Service{Idempotent: true}, alsoRetries, nil)), outlasting()), "duplicate")
 
 	wantsThings := func(p *poller, s *scenarios.Setup) {
 		s.Check = checkOf(func() error {
@@ -121,9 +114,9 @@ func TestExpiryExcusesNothingElse(t *testing.T) {
 			return nil
 		})
 	}
-	config := resting()
+	config := outlasting()
 	config.Record = true
-	r := mustRun(t, pollerService(web.Service{}, losesAll, wantsThings), config)
+	r := mustRun(t, lasting(50*time.Second, pollerService(web.Service{}, losesAll, wantsThings)), config)
 	mustEnd(t, r, "empty")
 	mustAdvise(t, r, "set Setup.Rest to a shorter time, or to -1")
 }
@@ -154,9 +147,9 @@ func TestServiceMustAnswerAfterTheRest(t *testing.T) {
 				listing(allNames)(s, out, r)
 			}
 		}
-		r := mustRun(t, shelfService(putAndList, handler), resting())
+		r := mustRun(t, lasting(50*time.Second, shelfService(putAndList, handler)), outlasting())
 		if test.want == "holds" {
-			mustEnd(t, r, "holds", "1 run was excused")
+			mustEnd(t, r, "holds", missedOldData)
 		} else {
 			mustEnd(t, r, test.want, "does not serve when it has come to rest")
 		}
@@ -175,7 +168,7 @@ func TestExpiredThingMayGetTheErrorOfAMissingOne(t *testing.T) {
 			http.Error(out, "no rows", http.StatusInternalServerError)
 		}
 	}
-	mustEnd(t, mustRun(t, shelfService(calls, handler), resting()), "holds", "1 run was excused")
+	mustEnd(t, mustRun(t, lasting(50*time.Second, shelfService(calls, handler)), outlasting()), "holds", missedOldData)
 }
 
 func TestOutageAndRestDoNotAddUp(t *testing.T) {
@@ -187,7 +180,7 @@ func TestOutageAndRestDoNotAddUp(t *testing.T) {
 	mustEnd(t, r, "holds", "1 run idled for 15m0s before the final check")
 
 	d.expires = 14 * time.Minute
-	mustEnd(t, mustRun(t, d.scenario(), config), "lost creation")
+	mustEnd(t, mustRun(t, d.scenario(), config), "unknown", "data vanishes")
 }
 
 // A timedStore is a register whose answers depend on the time.
@@ -212,29 +205,28 @@ func TestValueOfAStoreMayExpireInAnOutageButNotChange(t *testing.T) {
 	absent := func(string) history.Output { return history.Output{} }
 	corrupt := func(value string) history.Output { return history.Output{Value: value + "!", Found: true} }
 	for _, test := range []struct {
-		late func(string) history.Output
-		with []string
-		want checkers.Verdict
+		late     func(string) history.Output
+		lifetime time.Duration
+		want     checkers.Verdict
 	}{
-		{absent, nil, checkers.Holds},
-		{absent, []string{"outage"}, checkers.Violated},
-		{corrupt, nil, checkers.Violated},
+		{absent, 0, checkers.Unknown},
+		{absent, 50 * time.Second, checkers.Holds},
+		{absent, time.Hour, checkers.Violated},
+		{corrupt, 50 * time.Second, checkers.Violated},
 	} {
 		s := runner.Unwrap(scenarios.New("store", func(w *sim.World) scenarios.Setup {
 			w.Machine("idle", func() { select {} })
 			store := timedStore{w, new(string), test.late}
 			connect := func(*sim.Process) scenarios.Store { return store }
-			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register"), With: test.with}
+			return scenarios.Setup{Workload: scenarios.Workload{Store: connect}, Check: scenarios.Linearizable(w, "register")}
 		}))
 		config := inStyle(outageStyle, 1)
 		config.Record = true
-		r := mustRun(t, s, config)
+		r := mustRun(t, lasting(test.lifetime, s), config)
 		if r.Verdict != test.want {
-			t.Fatalf("with %v: got %s %v, want %s", test.with, r.Verdict, r.Violations, test.want)
+			t.Fatalf("with the lifetime %v: got %s %v, want %s", test.lifetime, r.Verdict, r.Violations, test.want)
 		}
-		if test.want == checkers.Holds {
-			contains(t, omissionsOf(r), `add "outage" to Setup.With`)
-		} else {
+		if test.want == checkers.Violated {
 			mustAdvise(t, r, `add "outage" to Setup.Without`)
 		}
 	}

@@ -106,7 +106,22 @@ func TestSampledRestShowsWhatAFreezeRepairs(t *testing.T) {
 	}
 	mustEnd(t, mustRun(t, pollerService(web.Service{}, hiddenUntilAGap(0), allowsAMinute), sampled()), "a job is overdue")
 
-	for _, correct := range []func(*poller){func(*poller) {}, losesAll} {
-		mustEnd(t, mustRun(t, pollerService(web.Service{}, correct, nil), sampled()), "holds")
+	mustEnd(t, mustRun(t, pollerService(web.Service{}, func(*poller) {}, nil), sampled()), "holds")
+	mustEnd(t, mustRun(t, lasting(50*time.Second, pollerService(web.Service{}, losesAll, nil)), sampled()), "holds")
+}
+
+func TestSampledRestWaitsForAFastPoller(t *testing.T) {
+	leaks := func(interval time.Duration) *runner.Scenario {
+		polls := 0
+		poll := func(p *poller) {
+			polls++
+			p.world.Never("the pool is used up", time.Duration(polls)*interval > 10*time.Minute)
+		}
+		return pollerService(web.Service{}, poll, func(p *poller, _ *scenarios.Setup) { p.interval, polls = interval, 0 })
 	}
+	mustEnd(t, mustRun(t, leaks(100*time.Millisecond), sampled()), "the pool is used up")
+
+	r := mustRun(t, leaks(25*time.Millisecond), sampled())
+	mustEnd(t, r, "holds")
+	contains(t, omissionsOf(r), "too busy to wait for all")
 }

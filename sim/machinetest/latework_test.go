@@ -229,7 +229,7 @@ func TestLateFaultsNeedAnOpenSetup(t *testing.T) {
 			change(run{new(scenarios.Setup), &config})
 			hasWaited = hasWaited || slices.ContainsFunc(mustRun(t, o.scenario(), config).Plan, isWaiting)
 		}
-		if hasWaited != (name == "") {
+		if hasWaited != (name == "" || name == "bound") {
 			t.Errorf("%q: a fault has waited: %t", name, hasWaited)
 		}
 	}
@@ -279,7 +279,7 @@ func sweptNotes(period time.Duration) *runner.Scenario {
 }
 
 func TestExpiryWhileAFaultWaitsIsNoLoss(t *testing.T) {
-	s := sweptNotes(time.Minute)
+	s := lasting(20*time.Second, sweptNotes(time.Minute))
 	hasWaited := false
 	for seed := range uint64(10) {
 		r := mustRun(t, s, watching(seed))

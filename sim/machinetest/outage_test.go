@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
-	"seedbed.example/internal/dev/slow"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/store"
@@ -186,7 +185,7 @@ func TestOutageNeedsAnOpenSetup(t *testing.T) {
 		change(run{new(scenarios.Setup), &config})
 		d := dependent{pause: quadruples, change: func(s *scenarios.Setup) { change(run{s, new(runner.Config)}) }}
 		r := mustRun(t, d.scenario(), config)
-		if hasKind(r.Plan, "outage") != (name == "") {
+		if hasKind(r.Plan, "outage") != (name == "" || name == "bound") {
 			t.Errorf("%q: got the plan %v", name, r.Plan)
 		}
 	}
@@ -195,14 +194,8 @@ func TestOutageNeedsAnOpenSetup(t *testing.T) {
 func TestExpiryDuringAnOutageIsNoLoss(t *testing.T) {
 	// It is never restarted, and it does not back off, so no other run lasts until the expiry.
 	d := dependent{pause: func(int) time.Duration { return 2 * time.Second }, expires: 100 * time.Second}
-	d.change = func(s *scenarios.Setup) { s.Reliable = []sim.NodeID{2} }
-	var omitted []string
-	for seed := range uint64(slow.Or(1, 10)) {
-		r := mustRun(t, d.scenario(), inStyle(outageStyle, seed))
-		if r.Verdict != checkers.Holds {
-			t.Errorf("seed %d: %v %s", seed, r.Violations, r.Reason)
-		}
-		omitted = append(omitted, r.Evidence().Omissions...)
+	for lifetime, want := range map[time.Duration]string{0: "unknown", 90 * time.Second: "holds"} {
+		d.change = func(s *scenarios.Setup) { s.Reliable, s.Lifetime = []sim.NodeID{2}, lifetime }
+		mustEnd(t, mustRun(t, d.scenario(), outageOfBackend(t, "isolate")), want)
 	}
-	contains(t, fmt.Sprint(omitted), `add "outage" to Setup.With`)
 }

@@ -4,6 +4,7 @@ package machinetest
 
 import (
 	"context"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"strings"
@@ -100,4 +101,54 @@ func TestFilesOfATool(t *testing.T) {
 		t.Fatal("a tool that fails is no error")
 	}
 	contains(t, err.Error(), "World.FilesOf: ./testdata/habits/server unknown", "exit status 1", "no such habit")
+}
+
+func TestProbeLetsAServerStartForAsLongAsTheTestSays(t *testing.T) {
+	for _, test := range []struct {
+		start, startsWithin time.Duration
+		want                string
+	}{
+		{22 * time.Second, 0, "holds"},
+		{70 * time.Second, 75 * time.Second, "holds"},
+		{70 * time.Second, 0, "a program keeps exiting"},
+		{22 * time.Second, 10 * time.Second, "a program keeps exiting"},
+	} {
+		s := runner.Unwrap(scenarios.New("slow", func(w *sim.World) scenarios.Setup {
+			serve := func() {
+				time.Sleep(test.start)
+				serveFunc(func(http.ResponseWriter, *http.Request) {})
+			}
+			w.MachineWith("a", serve, sim.Command{Probe: answers, StartsWithin: test.startsWithin})
+			return scenarios.Setup{Span: 2 * time.Minute, Bound: 30 * time.Second}
+		}))
+		r := mustRun(t, s, runner.Config{Plan: faults.Plan{}})
+		mustEnd(t, r, test.want)
+		if test.want != "holds" {
+			contains(t, fmt.Sprint(r.Violations), "its probe keeps failing")
+		}
+	}
+}
+
+// Only the probe ends such a start, and it is as patient as the test lets it be.
+func TestBoundLeavesAProbeTimeToEndAStartThatHangs(t *testing.T) {
+	s := runner.Unwrap(scenarios.New("hung start", func(w *sim.World) scenarios.Setup {
+		starts := 0
+		serve := func() {
+			starts++
+			if starts == 1 {
+				time.Sleep(time.Hour)
+			}
+			serveFunc(func(http.ResponseWriter, *http.Request) {})
+		}
+		w.MachineWith("a", serve, sim.Command{Probe: answers})
+		w.Go("client", func(p *sim.Process) {
+			for ; ; p.Sleep(time.Second) {
+				if _, err := web.Client(p, time.Second).Get("http://a"); err == nil {
+					return
+				}
+			}
+		})
+		return scenarios.Setup{Span: 5 * time.Second, Bound: 13 * time.Second}
+	}))
+	mustEnd(t, mustRun(t, s, runner.Config{Plan: faults.Plan{}}), "holds")
 }

@@ -233,8 +233,7 @@ func TestSecondLookSeesWhatAJobHasUndone(t *testing.T) {
 		}
 	}
 	r := mustRun(t, pollerService(web.Service{}, expiresAtRandom, nil), resting())
-	mustEnd(t, r, "holds")
-	contains(t, omissionsOf(r), "some disappear even without a fault")
+	mustEnd(t, r, "unknown", "setup.Lifetime = ")
 
 	var seen []string
 	restores := func(p *poller) {

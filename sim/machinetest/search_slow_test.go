@@ -107,14 +107,14 @@ func TestShrinkTellsSlowFromStuck(t *testing.T) {
 		shrunk, err := shrinker.Shrink{
 			Scenario: fragile(2, delay), Workers: 1, Runs: 150,
 			Announce: func(*runner.Result) { announced = true },
-			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Values["bound"] != "30s" },
+			Progress: func(s *shrinker.Shrunk) { shortened = s.Result.Claims().Bound < 30*time.Second },
 		}.Run(t.Context(), runner.Config{Plan: crashes(4)})
 		if err != nil {
 			t.Fatal(err)
 		}
 		r := shrunk.Result
-		if r.Verdict != checkers.Violated || r.Values["bound"] != "30s" || len(r.Plan) != 2 || !announced {
-			t.Errorf("delay %v: %s with the bound %s and the plan %v, announced %t; want two crashes and 30s",
+		if r.Verdict != checkers.Violated || r.Values["bound"] != "" || len(r.Plan) != 2 || !announced {
+			t.Errorf("delay %v: %s with the bound %s and the plan %v, announced %t; want two crashes and no bound",
 				delay, r.Verdict, r.Values["bound"], r.Plan, announced)
 		}
 		if shortened != fewer {

@@ -161,7 +161,7 @@ func inventory(flush func(waiting []string) []string, show func(saved []string) 
 	}))
 }
 
-func TestAddedLoadFindsAFullBatchAndBlamesNoShortList(t *testing.T) {
+func TestAddedLoadFindsAFullBatchAndHidesNoLoss(t *testing.T) {
 	all := func(names []string) []string { return names }
 	first25 := func(names []string) []string { return names[:min(len(names), 25)] }
 	last100 := func(names []string) []string { return names[max(len(names)-100, 0):] }
@@ -170,9 +170,12 @@ func TestAddedLoadFindsAFullBatchAndBlamesNoShortList(t *testing.T) {
 	if failed == nil || failed.Values["operations"] != "200" || failed.Violations[0].Checker != "durability" {
 		t.Errorf("got %+v, want the loss of what is beyond a batch", failed)
 	}
-	if failed := firstFailure(t, inventory(all, last100), 300, 40); failed != nil {
-		t.Errorf("a service that lists its latest things is blamed: %v", failed.Violations)
-	}
+
+	// Nothing tells a list of the latest things from a service that loses the older ones.
+	cutOff := inventory(all, last100)
+	mustEnd(t, mustRun(t, cutOff, runner.Config{Seed: 309, Mixed: true}), "unknown", "lower Setup.Workload.Operations")
+	fewer := changed(cutOff, func(s *runner.Setup) { s.Workload.Operations = 19 })
+	mustEnd(t, mustRun(t, fewer, runner.Config{Seed: 309, Mixed: true}), "holds")
 }
 
 func TestDiskHangsWhileItsServerGoesOn(t *testing.T) {

@@ -79,6 +79,7 @@ func (h tcpHost) Send(s *tcp.Segment) {
 	}
 }
 
+func (h tcpHost) KeepsConnections() bool { return h.n.world.KeepsConnections() }
 func (h tcpHost) Elapsed() time.Duration { return h.n.env.Elapsed() }
 func (h tcpHost) NewTimer(f func()) tcp.Timer {
 	return h.n.env.NewTimer(func() {

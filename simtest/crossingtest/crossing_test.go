@@ -6,6 +6,9 @@
 // Each pair of a correct and a broken system meets each way to run, and each change that must not matter. The verdicts and the
 // exit codes must stay the same. The rows are in pairs_test.go, verdictways_test.go and changes_test.go. The tag long adds
 // machines, programs and written tests, and the tag slow all injected bugs and published flaws.
+//
+// The file laws_test.go has two more laws. A weaker claim never fails what a stronger one passes, and nothing that is idle turns
+// a failure into a pass.
 package crossingtest
 
 import (

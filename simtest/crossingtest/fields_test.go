@@ -122,6 +122,18 @@ var rows = map[string]func(r *ring){
 			}
 		})
 	},
+	"Lifetime": func(r *ring) {
+		r.setup.Lifetime = time.Second
+		// The check misses a value that was written a minute before, and so fails without the field.
+		r.setup.Check = func() (checkers.Verdict, []checkers.Violation) {
+			r.saw()
+			read := history.Operation{Input: history.Input{F: history.Read}, Output: history.Output{}, Return: time.Minute}
+			if r.pings%2 == 0 {
+				return checkers.Holds, nil
+			}
+			return checkers.Violated, []checkers.Violation{{Checker: "own", Counterexample: &checkers.Counterexample{Unexplained: read}}}
+		}
+	},
 	"MaxDown": func(r *ring) {
 		r.setup.MaxDown = 1
 		for at := time.Millisecond / 2; at < span; at += 10 * time.Millisecond {

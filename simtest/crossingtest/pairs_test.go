@@ -72,6 +72,9 @@ var pairsOfNodes = []pair{
 	{"no quorum", noQuorum, 200, checkers.Violated, "liveness", hasNodes | overTCP},
 	{"failed sync", failedSync, 40, checkers.Violated, "what was served stays", hasNodes | halts | overTCP},
 	{"late request", lateRequest, 200, checkers.Violated, "no request ends a later transaction", hasNodes | ownClients | overTCP},
+	{"deaf watch", deafWatch, 20, checkers.Violated, "would wait for ever", overTCP},
+	{"two votes", twoVotes, 40, checkers.Violated, "one value", hasNodes | overTCP},
+	{"forgotten copy", forgottenCopy, 40, checkers.Violated, "lacks the entry", hasNodes | overTCP},
 	published("threepc-timeout", 200),
 }
 

@@ -3,7 +3,14 @@
 package crossingtest
 
 import (
+	"context"
 	"fmt"
+	"net/http"
+	"os"
+	"os/signal"
+	"slices"
+	"sync"
+	"syscall"
 	"testing"
 
 	"seedbed.example/checkers"
@@ -18,6 +25,7 @@ func init() {
 		{"acknowledged error", reliableService("notes"), 20, checkers.Violated, "durability", isService | overTCP},
 		{"redirect", reliableService("form"), 20, checkers.Violated, "durability", isService},
 		{"lost job", reliableService("queue"), 20, checkers.Violated, "durability", isService},
+		{"probed deadlock", probedDeadlock, 20, checkers.Violated, "durability", 0},
 		{"panic in a repair", scrubbers, 100, checkers.Violated, "nil map", isService},
 	}
 }
@@ -41,6 +49,40 @@ func reliableService(which string) func(*sim.World, variant) scenarios.Setup {
 	}
 }
 
+// probedDeadlock saves its notes when it is stopped, and promises no more. A deadlock keeps it from that, and its probe ends it.
+func probedDeadlock(w *sim.World, v variant) scenarios.Setup {
+	var saved []string
+	serve := func() {
+		var mu sync.Mutex
+		notes := slices.Clone(saved)
+		stop := make(chan os.Signal, 1)
+		signal.Notify(stop, syscall.SIGTERM)
+		go http.ListenAndServe(":80", http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+			mu.Lock()
+			if r.Method == "PUT" && v.broken && len(notes) == len(saved)+toyRequests-1 {
+				return
+			}
+			defer mu.Unlock()
+			if r.Method == "PUT" {
+				notes = append(notes, r.URL.Path)
+			}
+			fmt.Fprint(out, notes)
+		}))
+		<-stop
+		mu.Lock()
+		saved = notes
+	}
+	probe := func(_ context.Context, host string) error {
+		_, err := web.Request("GET", "http://"+host, "")(http.DefaultClient, web.Thing{})
+		return err
+	}
+	w.MachineWith("api", serve, sim.Command{Probe: probe})
+	calls := web.Service{Create: web.Request("PUT", "http://api/{name}", ""), List: web.Request("GET", "http://api/", ""), Survives: "stop"}
+	setup := calls.Setup(w)
+	setup.Workload.Operations, setup.Rest = toyRequests, -1
+	return setup
+}
+
 func scrubbers(w *sim.World, v variant) scenarios.Setup {
 	for _, name := range []string{"a", "b", "c"} {
 		addServer(w, name, "scrubber", v)
@@ -51,5 +93,11 @@ func scrubbers(w *sim.World, v variant) scenarios.Setup {
 func TestNoChangeMattersForRealCode(t *testing.T) {
 	for _, p := range pairsOfRealCode {
 		t.Run(p.name, func(t *testing.T) { tryChanges(t, p) })
+	}
+}
+
+func TestIdleAdditionCuresNoFailureOfRealCode(t *testing.T) {
+	for _, p := range pairsOfRealCode {
+		t.Run(p.name, func(t *testing.T) { tryAdditions(t, p) })
 	}
 }

@@ -14,6 +14,8 @@ type assertions struct {
 	situations map[string]*Situation
 	muted      bool // see [World.Mute]
 
+	outside bool // one was evaluated by a client, or by the test between two handlers
+
 	total  uint64                // evaluations
 	byName [mostNames]NamedCount // of those; an array, since the goroutines of guests must not allocate here
 }
@@ -159,6 +161,7 @@ const mostNames = 32
 func (w *World) CountAssertion(name string) {
 	x := &w.assertions
 	x.total++
+	x.outside = x.outside || w.current.actor == nil || w.current.actor.Client != 0
 	for i := range x.byName {
 		known := &x.byName[i]
 		if known.Count == 0 || known.Name == name {
@@ -173,6 +176,9 @@ func (w *World) CountAssertion(name string) {
 func (w *World) Assertions() (total uint64, byName []NamedCount) {
 	return w.assertions.total, w.assertions.byName[:]
 }
+
+// HasOutsideAssertion reports whether an assertion has been evaluated outside of all servers.
+func (w *World) HasOutsideAssertion() bool { return w.assertions.outside }
 
 // HasSituation reports whether [World.Sometimes] has been called with a name.
 func (w *World) HasSituation(name string) bool { return w.assertions.situations[name] != nil }

@@ -56,6 +56,9 @@ func checkRepro(t *testing.T, text []byte) {
 	if v, ok := stored["violation"].(map[string]any); ok && v["kind"] == "sync.(*WaitGroup).Go.func1.1" {
 		delete(v, "kind") // it does not name the function that has panicked, so the reader drops it
 	}
+	if p, ok := stored["parameters"].(map[string]any); ok && p["bound"] == "30s" && repro.Parameters["bound"] == "" {
+		delete(p, "bound") // the test has not stated it, so the reader leaves it to the default, which is as long
+	}
 	checkWhole(t, "", stored, decode(t, written.Bytes()))
 }
 

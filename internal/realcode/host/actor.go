@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"time"
 
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
@@ -27,6 +28,11 @@ type actor struct {
 	probe    func(context.Context, string) error // of the one that has started last; may be nil
 	probed   bool                                // a process has been added to call it
 	mayExit  bool                                // see [Host.ExpectStarts]
+
+	startsWithin time.Duration // of the command that has started last
+	passedProbe  bool          // in the current start
+	startHasHung bool          // some start has failed its probe as often as would have ended it later on
+	unhealthy    error         // why its probe is ending the current start, or nil
 
 	overruns []overrun
 

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"slices"
 	"strings"
+	"time"
 
 	"seedbed.example/internal/plugin/versions"
 	"seedbed.example/internal/realcode/assertion"
@@ -26,6 +27,7 @@ type Command struct {
 	CGOEnabled    string
 	Executable    string
 	Probe         func(ctx context.Context, host string) error
+	StartsWithin  time.Duration
 }
 
 // program returns what a command runs, as the user has named it.

@@ -23,10 +23,11 @@ func (w *loopWatch) violated() bool { return len(w.Violations()) > 0 }
 
 const mayExitAdvice = "If that is intended, list the ID of the machine in Setup.MayExit."
 
-// unsettled reports whether a program has exited with an error, and has not stayed up for long since.
+// unsettled reports whether a program has exited with an error, and has not stayed up for long since, or has not passed
+// its probe.
 func (w *loopWatch) unsettled(p *actor) bool {
 	r := p.lives
-	return r.Failures > 0 && (!p.Up || w.Now()-r.Began < w.bound)
+	return r.Failures > 0 && (!p.Up || w.Now()-r.Began < w.bound || p.probe != nil && !p.passedProbe)
 }
 
 // reportBrief reports a program that has ended at once, as after printing its usage.
@@ -77,7 +78,11 @@ func (w *loopWatch) awaitStarts(heal func()) {
 	waiting := func() bool {
 		return slices.ContainsFunc(w.programs, doubtful) && !slices.ContainsFunc(w.programs, loops)
 	}
-	w.RunWhile(waiting, healed+2*w.bound+w.Options().RestartAfter)
+	longestLife := w.bound
+	for _, p := range w.programs {
+		longestLife = max(longestLife, p.lifeWithoutProbe())
+	}
+	w.RunWhile(waiting, healed+w.bound+longestLife+w.Options().RestartAfter)
 	if w.violated() || !slices.ContainsFunc(w.programs, loops) {
 		return
 	}

@@ -7,18 +7,27 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"time"
 
 	"seedbed.example/internal/core/callstack"
+	"seedbed.example/internal/core/simdisk"
 	"seedbed.example/internal/realcode/linux"
 )
 
 // This file reports programs that do something without end. The runtime notices most of them: see seedbed_endless.go.txt.
 
-// One life of a program may write so much.
+// The limits are on what a program holds, and on what it does in a short time. Over minutes, a correct one may write any amount.
 const (
-	mostWritten = 512 << 20 // bytes to files, since a simulated disk is in the memory of this process
-	mostPrints  = 300_000   // times to its standard output and error, which a loop that sleeps a little may do for ever
+	mostBytes  = 512 << 20 // in its files, since a simulated disk is in the memory of this process; or written to them in a window
+	mostPrints = 300_000   // to its standard output and error in a window, which a loop that sleeps a little may do for ever
+	window     = 10 * time.Second
 )
+
+// A throughput counts what a program has written in the current window.
+type throughput struct {
+	began         time.Duration
+	bytes, prints int
+}
 
 const standardError = 2 // its descriptor
 
@@ -26,19 +35,30 @@ var errEndless = errors.New("it was ended at a limit")
 
 // countWritten ends the run if a call has been a write too many.
 func (p *linuxProgram) countWritten(k *linux.Kernel, call *linux.Call, bytes int) {
+	recent := &p.throughput
+	if p.host.Now()-recent.began >= window {
+		*recent = throughput{began: p.host.Now()}
+	}
 	switch descriptor := call.Int(0); {
 	case p.host.endless != "":
 	case k.IsFile(descriptor):
-		p.written += bytes
-		if p.written > mostWritten {
+		recent.bytes += bytes
+		if recent.bytes > mostBytes || p.holdsTooMuch(bytes) {
 			p.endAtLimit("writes more than 512 MiB to files", call)
 		}
 	case descriptor <= standardError && p.piped == nil:
-		p.prints++
-		if p.prints > mostPrints {
+		recent.prints++
+		if recent.prints > mostPrints {
 			p.endAtLimit("prints more than 300,000 times", call)
 		}
 	}
+}
+
+// holdsTooMuch is called after a write of some bytes. Files that the program was given, and space that it has only reserved,
+// are no sign of a loop, so it must have written as much itself.
+func (p *linuxProgram) holdsTooMuch(bytes int) bool {
+	p.written += bytes
+	return p.written > mostBytes && p.SimulatedDisk().Used().Blocks*simdisk.BlockSize > mostBytes
 }
 
 // endAtLimit ends the program in a call.

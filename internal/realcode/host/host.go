@@ -49,10 +49,12 @@ type Host struct {
 	addresses    addresses
 	starts       starts
 	fullGrace    bool // see [Host.KeepGracePeriods]
-	preparation  preparation
-	sdk          sdk
-	ticks        ticks
-	endless      string // see [Host.Endless]
+
+	keepsConnections bool // see [Host.KeepConnections]
+	preparation      preparation
+	sdk              sdk
+	ticks            ticks
+	endless          string // see [Host.Endless]
 
 	locations callstack.Locations // of system calls
 

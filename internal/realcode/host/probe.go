@@ -3,7 +3,9 @@
 package host
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"seedbed.example/internal/core/engine"
@@ -13,17 +15,17 @@ import (
 const (
 	probePeriod   = 2 * time.Second
 	probeTimeout  = time.Second
-	probeFailures = 3                // in a row, after which the server is restarted
-	probeStartup  = 15 * time.Second // after a start, in which failures don't count until the probe has succeeded
-	probeGrace    = 3 * time.Second  // between SIGTERM and SIGKILL
+	probeFailures = 3               // in a row, after which the server is restarted
+	probeGrace    = 3 * time.Second // between SIGTERM and SIGKILL
 )
 
 // beginProbing is called at each start of a server. It adds the process that probes it only then, so that the servers and
 // the clients of the world have the first IDs.
 func (a *actor) beginProbing() {
 	w, c := a.host, a.command()
+	a.unhealthy, a.passedProbe = nil, false
 	if c != nil {
-		a.probe = c.Probe
+		a.probe, a.startsWithin = c.Probe, c.StartsWithin
 	}
 	if a.probed || a.probe == nil || w.surroundings.IsAuxiliary {
 		return
@@ -35,8 +37,7 @@ func (a *actor) beginProbing() {
 // A health is what probes have shown of one life of a server.
 type health struct {
 	life     uint32
-	started  bool // a probe has succeeded
-	failures int  // since then
+	failures int // since the last success
 }
 
 // supervise probes a server for ever, and restarts it when it keeps failing.
@@ -55,15 +56,43 @@ func (a *actor) supervise(p *engine.Process) {
 		switch {
 		case h.life != a.Life() || !a.canBeProbed(): // a fault has come in between
 		case err == nil:
-			h.started, h.failures = true, 0
-		case h.started || w.Now()-a.lives.Began >= probeStartup:
+			a.passedProbe, h.failures = true, 0
+		case a.passedProbe || w.Now()-a.lives.Began >= a.startLimit():
 			h.failures++
 			if h.failures >= probeFailures {
 				p.Actor().Log("restarts %s, whose probe has failed %d times: %v", a.Name, h.failures, err)
-				a.restartUnhealthy()
+				a.restartUnhealthy(err)
 			}
+		case w.Now()-a.lives.Began >= probeFailures*probePeriod:
+			a.startHasHung = true
 		}
 	}
+}
+
+// startLimit returns for how long after a start the failures of a probe don't count, until it has succeeded.
+func (a *actor) startLimit() time.Duration {
+	if a.startsWithin > 0 {
+		return a.startsWithin
+	}
+	return cmp.Or(a.host.starts.limit, 30*time.Second) // a world without a scenario has no limit
+}
+
+// lifeWithoutProbe returns how long a start lasts at most if its probe never succeeds, or 0 if it has none.
+func (a *actor) lifeWithoutProbe() time.Duration {
+	if a.probe == nil {
+		return 0
+	}
+	return min(a.startLimit(), engine.MaxTime/4) + (probeFailures+1)*(probePeriod+probeTimeout) + probeGrace
+}
+
+// ProbeDelay implements [guests.Supervisor].
+func (w *Host) ProbeDelay() (longest time.Duration) {
+	for _, a := range w.actors() {
+		if a.startHasHung {
+			longest = max(longest, a.lifeWithoutProbe())
+		}
+	}
+	return longest
 }
 
 // probeOnce calls the probe. One that ignores its context is left behind.
@@ -87,11 +116,14 @@ func (a *actor) canBeProbed() bool {
 	return runs && a.probe != nil
 }
 
-func (a *actor) restartUnhealthy() {
+// restartUnhealthy restarts a server whose probe has returned an error too often. The server has brought that on itself, so it
+// counts as an exit with an error, and excuses nothing that a kill would.
+func (a *actor) restartUnhealthy(last error) {
 	w, unhealthy := a.host, a.Life()
 	w.At(w.Now(), func() {
 		if a.Life() == unhealthy && a.canBeProbed() {
 			// Unlike the stop of a fault, this one must not extend the time for progress: a probe may fail for ever.
+			a.unhealthy = fmt.Errorf("its probe keeps failing: %w", last)
 			ends := a.server.StopEnds
 			a.stop(probeGrace, true)
 			a.server.StopEnds = ends

@@ -34,28 +34,28 @@ import (
 // the handlers of the actor, until all of them are blocked.
 type linuxProgram struct {
 	*actor
-	kernel  *linux.Kernel
-	running runner        // nil when the program has ended
-	alarm   *engine.Timer // fires when the program's next timer is due
-	random  *choice.Stream
-	drawn   uint64 // number of random numbers so far
-	pauses  pauses
-	sites   *sites        // nil unless its call sites are counted
-	pause   time.Duration // of a goroutine in this turn, if there is one
-	turn    atomic.Bool   // its goroutines are running; they read it too
-	done    atomic.Bool   // the function of call has returned
-	left    atomic.Bool   // it has ended its goroutine without returning
-	retries retries
-	written int       // bytes that it has written to files: see countWritten
-	prints  int       // its writes to the standard streams
-	failed  bool      // the disk has returned an error to it
-	ended   bool      // the program has ended without an error
-	thrown  any       // a panic that has to go on in the handler
-	exited  error     // why the program has ended
-	output  [3][]byte // the last line of each descriptor
-	printed lastLines // of all descriptors
-	stdout  io.Writer // see Command
-	orphan  bool      // it has sent a packet to a program that has ended
+	kernel     *linux.Kernel
+	running    runner        // nil when the program has ended
+	alarm      *engine.Timer // fires when the program's next timer is due
+	random     *choice.Stream
+	drawn      uint64 // number of random numbers so far
+	pauses     pauses
+	sites      *sites        // nil unless its call sites are counted
+	pause      time.Duration // of a goroutine in this turn, if there is one
+	turn       atomic.Bool   // its goroutines are running; they read it too
+	done       atomic.Bool   // the function of call has returned
+	left       atomic.Bool   // it has ended its goroutine without returning
+	retries    retries
+	throughput throughput
+	written    int       // bytes that it has written to files: see countWritten
+	failed     bool      // the disk has returned an error to it
+	ended      bool      // the program has ended without an error
+	thrown     any       // a panic that has to go on in the handler
+	exited     error     // why the program has ended
+	output     [3][]byte // the last line of each descriptor
+	printed    lastLines // of all descriptors
+	stdout     io.Writer // see Command
+	orphan     bool      // it has sent a packet to a program that has ended
 
 	testLog     []byte // see isTestLog
 	printedPath bool   // the current system call has printed the absolute path of a source file
@@ -471,3 +471,6 @@ func (p *linuxProgram) Wake(w *linux.Waiter) {
 		p.running.Wake(w)
 	}
 }
+
+// KeepsConnections implements [linux.Host].
+func (p *linuxProgram) KeepsConnections() bool { return p.host.keepsConnections }

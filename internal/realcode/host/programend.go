@@ -148,8 +148,12 @@ func (p *linuxProgram) settleExit() {
 // countExit tells [Host.AwaitPrograms] of an exit, unless it was asked for.
 func (p *linuxProgram) countExit(reason error) {
 	p.lives.needs.Exits()
+	if p.unhealthy != nil {
+		reason = p.unhealthy
+	}
+	isAskedFor := p.Stopping != engine.NotStopping || p.signaled && p.kernel.Killed() != nil
 	switch {
-	case p.Stopping != engine.NotStopping, p.signaled && p.kernel.Killed() != nil:
+	case isAskedFor && p.unhealthy == nil:
 	case reason != nil:
 		p.lives.fail(p.host, crashloop.Exit{
 			At: p.host.Now(), Reason: reason, Output: &p.printed, Cause: p.causeOfExit(reason),

@@ -45,3 +45,9 @@ func (a *actor) isTestCode(own, peer netip.AddrPort) bool {
 func (w *Host) NeedsTimeouts() bool {
 	return connections.AnyHasDied(w.World) || len(w.addresses.owners) > 0
 }
+
+// KeepConnections implements [guests.Supervisor].
+func (w *Host) KeepConnections() { w.keepsConnections = true }
+
+// KeepsConnections reports whether that has been called.
+func (w *Host) KeepsConnections() bool { return w.keepsConnections }

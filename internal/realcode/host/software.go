@@ -53,6 +53,8 @@ func (a *actor) noteDeath(died engine.Event) {
 	ending := a.server.EndingOf(died)
 	exit, ofProgram := ending.Err.(exitError)
 	switch {
+	case ofProgram && a.unhealthy != nil:
+		ending.How, ending.Err = life.ByExit, a.unhealthy
 	case ofProgram && exit.error == errExitedWell:
 		ending.Err = nil
 	case ofProgram && exit.Error() == "signal: killed":

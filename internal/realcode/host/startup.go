@@ -13,6 +13,7 @@ type starts struct {
 	hurried bool // see RestartDelay
 
 	bound, deadline time.Duration // see ExpectStarts
+	limit           time.Duration // see LimitStarts
 }
 
 // ExpectStarts says that the programs, except those in mayExit, must work at the deadline, which is a bound after the
@@ -21,6 +22,9 @@ func (w *Host) ExpectStarts(deadline, bound time.Duration, mayExit []engine.Node
 	w.starts.deadline, w.starts.bound = deadline, bound
 	w.allowExits(mayExit)
 }
+
+// LimitStarts implements [guests.Supervisor].
+func (w *Host) LimitStarts(limit time.Duration) { w.starts.limit = limit }
 
 func (w *Host) allowExits(servers []engine.NodeID) {
 	for _, id := range servers {

@@ -20,6 +20,8 @@ type Host interface {
 	Send(to int, packet any)
 	// NewTimer returns a stopped timer that calls f when it fires.
 	NewTimer(f func()) tcp.Timer
+	// KeepsConnections is as in [tcp.Host].
+	KeepsConnections() bool
 	// Now returns the time on the wall clock.
 	Now() time.Time
 	// Elapsed returns the time on the monotonic clock since the boot.

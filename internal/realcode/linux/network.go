@@ -38,6 +38,7 @@ func (l link) Send(s *tcp.Segment) {
 	}
 }
 
+func (l link) KeepsConnections() bool { return l.kernel.host.KeepsConnections() }
 func (l link) Elapsed() time.Duration { return l.kernel.host.Elapsed() }
 func (l link) NewTimer(f func()) tcp.Timer {
 	return l.kernel.host.NewTimer(func() {

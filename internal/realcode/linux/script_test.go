@@ -39,6 +39,7 @@ func newDiskHost(source choice.Source) *diskHost {
 
 func (m *diskHost) Spend(d time.Duration)           { m.now += d }
 func (m *diskHost) Send(int, any)                   {}
+func (m *diskHost) KeepsConnections() bool          { return false }
 func (m *diskHost) NewTimer(func()) tcp.Timer       { return nil }
 func (m *diskHost) Now() time.Time                  { return time.Unix(15e8, 0).Add(m.now) }
 func (m *diskHost) Elapsed() time.Duration          { return m.now }

@@ -144,6 +144,8 @@ type timer struct {
 	event   *event
 }
 
+func (m *machine) KeepsConnections() bool { return false }
+
 func (m *machine) NewTimer(f func()) tcp.Timer { return &timer{machine: m, f: f} }
 
 func (t *timer) Reset(d time.Duration) {

@@ -18,6 +18,7 @@ type wireEnd struct{ *wire }
 
 func (w wireEnd) Send(s *tcp.Segment)       { w.packets = append(w.packets, s) }
 func (w wireEnd) Elapsed() time.Duration    { return w.now }
+func (w wireEnd) KeepsConnections() bool    { return false }
 func (w wireEnd) NewTimer(func()) tcp.Timer { return stopped{} }
 
 type stopped struct{}

@@ -11,6 +11,8 @@ type Host interface {
 	Elapsed() time.Duration
 	// NewTimer returns a stopped timer that calls f when it fires.
 	NewTimer(f func()) Timer
+	// KeepsConnections reports whether an open connection retransmits without a limit.
+	KeepsConnections() bool
 }
 
 // A Timer calls a function when it fires.

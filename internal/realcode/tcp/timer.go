@@ -110,7 +110,8 @@ func (c *Conn) expire() {
 
 // late handles the silence of a peer that should have answered, RFC 6298, section 5.
 func (c *Conn) late(now time.Duration) {
-	counts := c.userTimeout == 0 || c.Connecting()
+	isKept := !c.closed && c.stack.host.KeepsConnections()
+	counts := c.userTimeout == 0 && !isKept || c.Connecting()
 	heldBack := !c.outstanding() && c.edge > c.next // the peer is not to blame
 	if counts && c.timeouts >= c.attempts() || c.userTimeout > 0 && !heldBack && now >= c.progress+c.userTimeout {
 		c.fail(ErrTimeout)

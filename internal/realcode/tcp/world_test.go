@@ -118,6 +118,8 @@ type timer struct {
 	event *event
 }
 
+func (h *host) KeepsConnections() bool { return false }
+
 func (h *host) NewTimer(f func()) tcp.Timer { return &timer{host: h, life: h.life, f: f} }
 
 func (t *timer) Reset(d time.Duration) {

@@ -255,7 +255,7 @@ func TestLivenessNamesTheCoreIfFaultsLast(t *testing.T) {
 			}
 			return runner.Setup{Core: test.core, Done: func() bool { return false }}
 		})
-		if strings.Contains(got, "sets Setup.Core to 3") != test.want {
+		if strings.Contains(got, "set Setup.Core to 3") != test.want {
 			t.Errorf("%+v:\n%s", test, got)
 		}
 	}

@@ -46,5 +46,11 @@ func (f EmptyDisk) prepare(in *Injector) {
 
 func (f EmptyDisk) inject(in *Injector) func() {
 	life.Of(in.world, f.Node).BeforeNextStart(in.firstDisks[f.Node])
+	if !slices.Contains(in.emptied, f.Node) {
+		in.emptied = append(in.emptied, f.Node)
+	}
 	return in.down(f.Node)
 }
+
+// EmptiedDisks returns the nodes that have lost their disks so far.
+func (in *Injector) EmptiedDisks() []sim.NodeID { return in.emptied }

@@ -34,7 +34,7 @@ func (s *Shape) canSpare(server sim.NodeID) bool {
 
 // mayLoseDisk reports whether a plan may damage the synced data of a server.
 func (s *Shape) mayLoseDisk(server sim.NodeID) bool {
-	return !s.AllNeeded && (s.Groups == nil || s.canSpare(server))
+	return !s.AllNeeded && !has(s.Needed, server) && (s.Groups == nil || s.canSpare(server))
 }
 
 // spareMembers returns the servers that their groups can do without, one at a time.

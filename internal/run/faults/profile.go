@@ -62,6 +62,8 @@ type Shape struct {
 	// AllNeeded means that the cluster cannot lose the disk of any node. Plans
 	// then have no fault that damages synced data.
 	AllNeeded bool
+	// Needed are nodes whose disks the cluster cannot lose, although it can lose that of another.
+	Needed []sim.NodeID
 	// Core is how many nodes the cluster needs to make progress. 0 stands for a majority.
 	Core int
 	// Groups, unless it is nil, has the nodes that form quorums together when the run begins. Core then counts in each.
@@ -236,7 +238,9 @@ func (a *Allowance) withRequested() Profile {
 	}
 	for i := 0; i < len(kinds) && len(a.shape.With) > 0; i++ {
 		k := &kinds[i]
-		isMissing := k.onRequest && a.permits(k.id) && !hasGenerator(p.generators, k.id)
+		// Few styles damage a disk, so a test that asks for that would hardly get it otherwise.
+		isAdded := k.onRequest || a.requests(k.id) && slices.Contains(faultkind.BadDiskKinds(), k.id)
+		isMissing := isAdded && a.permits(k.id) && !hasGenerator(p.generators, k.id)
 		if isMissing && !hasGenerator(cloudGenerators, k.id) { // withCloud adds those, with the restarts that they need
 			p.generators = append(slices.Clip(p.generators), k.generator)
 		}

@@ -23,12 +23,22 @@ type Supervisor interface {
 	// faults have ended.
 	ExpectStarts(deadline, bound time.Duration, mayExit []engine.NodeID)
 
+	// LimitStarts says how long a program may take to start before its probe ends it, unless its command says that.
+	LimitStarts(time.Duration)
+
+	// ProbeDelay returns how long a probe takes to end a start that hangs. It is 0 if no start has been slow.
+	ProbeDelay() time.Duration
+
 	// AwaitPrograms is called at the end of a run, and reports a program that keeps exiting as a violation of liveness. To
 	// find out, it may call heal, which ends all faults, and run the world further. If heal is nil, no exit is a violation.
 	AwaitPrograms(bound time.Duration, heal func(), mayExit ...engine.NodeID)
 
 	// NeedsTimeouts reports whether something has happened of which no packet tells a server, such as a dead connection.
 	NeedsTimeouts() bool
+
+	// KeepConnections makes kernels go on sending data that a peer has not acknowledged, as they do if tcp_retries2 is large.
+	// The timeouts that a program has set itself still end its connections.
+	KeepConnections()
 }
 
 // A Witness says what the real code of a world means for the result of its run.

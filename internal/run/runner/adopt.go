@@ -29,7 +29,7 @@ func (r *Result) Adopt(w *engine.World, complaint string) {
 		r.Violations = exceeded
 	case complaint == "":
 		r.Verdict = checkers.Holds
-		checks.countJudgement(w.History(), &r.evidence)
+		checks.countJudgement(w, &r.evidence)
 		checks.noteDropped(&r.evidence)
 		return
 	case len(checks.violations()) > 0: // these have operations, which explain more than the complaint about them

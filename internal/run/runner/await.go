@@ -34,13 +34,31 @@ type busyness struct {
 }
 
 // await runs the world until done returns true, and reports whether it did. It gives up [patience.length] after since or
-// after the time that progress returns, or when the run loops.
+// after the time that progress returns, or at the horizon if the run waits that long, or when the run loops.
 func (a *awaiter) await(since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {
-	if a.awaitWithin(a.setup.Bound, since, done, progress) {
+	if a.awaitWithin(a.claims.Bound, since, done, progress) {
 		return true
 	}
-	longer := a.patience.length() // which is too costly to compute for each run
-	return longer > a.setup.Bound && a.awaitWithin(longer, max(since, progress()), done, progress)
+	deadline := a.patience.length() // which is too costly to compute for each run
+	if deadline > a.claims.Bound && a.awaitWithin(deadline, max(since, progress()), done, progress) {
+		return true
+	}
+	if a.phases.over() {
+		return false
+	}
+
+	late := a.patience.atDeadline()
+	for late != nil && late.GoesOn() && !a.phases.over() {
+		last := max(since, progress())
+		finished = a.awaitWithin(a.world.Now()-last+late.stride(), last, done, progress)
+		if finished || progress() > last {
+			a.patience.wasLate = true
+		}
+		if finished {
+			return true
+		}
+	}
+	return false
 }
 
 func (a *awaiter) awaitWithin(bound, since time.Duration, done func() bool, progress func() time.Duration) (finished bool) {

@@ -3,6 +3,7 @@ package runner
 import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 	"seedbed.example/sim/choice"
@@ -18,6 +19,7 @@ type basis struct {
 	world  *engine.World
 	source choice.Source // of the world's choices
 	setup  Setup         // with its defaults and the parameters of the run
+	claims claims.Claims // what that setup promises
 
 	// servers are those that faults may strike, which are all unless [Setup.SetFaults] says otherwise. Their IDs count from 1.
 	servers []sim.NodeID

@@ -11,6 +11,7 @@ import (
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/sim"
 )
 
@@ -86,18 +87,11 @@ func (r *recovery) catchUp() {
 // exemption returns why a replica need not catch up, whatever the others do, or "". The words continue the sentence of
 // [Replicas.excuse].
 func (j *replicaJudge) exemption(s *replica) string {
-	switch {
-	case slices.Contains(j.setup.MayExit, s.id):
-		return "if it is in Setup.MayExit"
-	case slices.Contains(j.injector.DamagedDisks(), s.id) && life.Of(j.world, s.id).HasDamagedDisk(): // a fault may miss
-		return "after its disk was damaged"
-	case slices.Contains(j.core.healed, s.id):
-		return ""
-	case j.setup.RestDown:
-		return "if Setup.RestDown keeps it down"
-	default:
-		return "if it is outside the core that Setup.Heal gets. Setup.Core sets the least size of the core"
-	}
+	return j.claims.ExcusesReplica(claims.Replica{
+		ID:      s.id,
+		Damaged: slices.Contains(j.injector.DamagedDisks(), s.id) && life.Of(j.world, s.id).HasDamagedDisk(), // a fault may miss
+		Healed:  slices.Contains(j.core.healed, s.id),
+	})
 }
 
 // obstacle returns what may keep even correct replicas from getting further, or "". The words continue the sentence of
@@ -116,7 +110,7 @@ func (j *replicaJudge) obstacle(halting []sim.NodeID) string {
 			working = append(working, id)
 		}
 	}
-	if !j.cluster.haveQuorums(j.cluster.currentGroups(), working) {
+	if !j.claims.HaveQuorums(j.cluster.currentGroups(), working) {
 		return "while so many servers halt that fewer work than Setup.Core asks for"
 	}
 	return ""

@@ -22,6 +22,8 @@ type cluster struct {
 	// Both are nil without [Setup.Groups]. Each group is sorted, and is not empty.
 	initialGroups [][]sim.NodeID // when the world was built
 	groups        [][]sim.NodeID // as that function has last returned any
+
+	earlierGroups [][]sim.NodeID // that it has returned before, each once
 }
 
 // databases returns the servers that package postgres has added.
@@ -30,10 +32,18 @@ func (c *cluster) databases() []sim.NodeID { return ability.Among(c.world, c.ser
 // apis returns the servers that stand in for outside APIs.
 func (c *cluster) apis() []sim.NodeID { return ability.Among(c.world, c.servers, ability.StandIn) }
 
-// dependencies divides the servers into databases, APIs and reliable ones, without which no service can do, and the
-// others.
+// stock returns the servers with stock software, such as Redis.
+func (c *cluster) stock() []sim.NodeID { return ability.Among(c.world, c.servers, ability.Stock) }
+
+// dependencies divides the servers into those without which no service can do, and the others. The former are databases, APIs,
+// reliable servers, and stock servers that are too few to stand in for each other.
 func (c *cluster) dependencies() (needed, others []sim.NodeID) {
-	needed = slices.Compact(sorted.From(slices.Values(slices.Concat(c.databases(), c.apis(), c.setup.Reliable))))
+	needed = slices.Concat(c.databases(), c.apis(), c.setup.Reliable)
+	stock := c.stock()
+	if c.claims.Quorum(len(stock)) == len(stock) {
+		needed = append(needed, stock...)
+	}
+	needed = slices.Compact(sorted.From(slices.Values(needed)))
 	isNeeded := func(id sim.NodeID) bool { return slices.Contains(needed, id) }
 	return needed, slices.DeleteFunc(slices.Clone(c.servers), isNeeded)
 }
@@ -46,7 +56,7 @@ func (c *cluster) underTest() []sim.NodeID {
 
 // onlyStock reports whether there is no server to which faults could react.
 func (c *cluster) onlyStock() bool {
-	return len(ability.Among(c.world, c.servers, ability.Stock)) == len(c.servers)
+	return len(c.stock()) == len(c.servers)
 }
 
 // firstGroups returns the [Setup.Groups] of a world that has just been built, or nil if it names none.
@@ -89,35 +99,36 @@ func (c *cluster) currentGroups() [][]sim.NodeID {
 	if err != nil && len(c.world.Violations()) == 0 {
 		c.world.Violate(checkname.Check, "", "%v", err)
 	}
-	if len(groups) > 0 {
-		c.groups = groups
+	if len(groups) == 0 {
+		return c.groups
 	}
-	return c.groups
-}
-
-// haveQuorums reports whether enough servers of each group work.
-func (c *cluster) haveQuorums(groups [][]sim.NodeID, working []sim.NodeID) bool {
-	for _, group := range groups {
-		count := 0
-		for _, member := range group {
-			if slices.Contains(working, member) {
-				count++
-			}
-		}
-		if count < c.setup.core(len(group)) {
-			return false
+	for _, group := range c.groups {
+		isKnown := slices.ContainsFunc(c.earlierGroups, func(other []sim.NodeID) bool { return slices.Equal(other, group) })
+		if !isKnown {
+			c.earlierGroups = append(c.earlierGroups, group)
 		}
 	}
-	return true
+	c.groups = groups
+	return groups
 }
 
-// dispensable returns the servers of a core without each of which all groups still have their quorums. Nobody knows what
-// those in no group are needed for, so they stay.
+// dispensable returns the servers of a core without each of which all groups still have their quorums. Nobody knows what a
+// server is needed for that has never been in a group, so it stays.
 func (c *cluster) dispensable(groups [][]sim.NodeID, core []sim.NodeID) []sim.NodeID {
 	needed, _ := c.dependencies()
 	members := slices.Concat(groups...)
 	return slices.DeleteFunc(slices.Clone(core), func(id sim.NodeID) bool {
-		return slices.Contains(needed, id) || !slices.Contains(members, id) || !c.haveQuorums(groups, except(core, id))
+		hasKnownRole := slices.Contains(members, id) || c.hasLeft(id, members)
+		return slices.Contains(needed, id) || !hasKnownRole || !c.claims.HaveQuorums(groups, except(core, id))
+	})
+}
+
+// hasLeft reports whether a server that is no member now was one of a group that goes on without it. If none of its former
+// peers is a member and up, [Setup.Groups] may only be unable to ask them.
+func (c *cluster) hasLeft(id sim.NodeID, members []sim.NodeID) bool {
+	isMember := func(peer sim.NodeID) bool { return slices.Contains(members, peer) && c.world.Up(peer) }
+	return slices.ContainsFunc(c.earlierGroups, func(group []sim.NodeID) bool {
+		return slices.Contains(group, id) && slices.ContainsFunc(group, isMember)
 	})
 }
 
@@ -170,7 +181,7 @@ func (c *cluster) spareServers() int {
 		return len(c.servers) - len(core)
 	}
 	_, others := c.dependencies()
-	return max(len(others)-c.setup.core(len(others)), 0)
+	return max(len(others)-c.claims.Quorum(len(others)), 0)
 }
 
 // except returns a copy of a list without some servers.

@@ -73,7 +73,13 @@ func (c *core) draw() []sim.NodeID {
 		return c.drawAmongGroups()
 	}
 	needed, others := c.cluster.dependencies()
-	core := c.injector.CoreAmong(c.source, others, c.setup.core(len(others)))
+	// A stock server can't stand in for one of the test's own, so each sort has its quorum.
+	own := except(others, c.cluster.stock()...)
+	stock := except(others, own...)
+	core := c.injector.CoreAmong(c.source, own, c.claims.Quorum(len(own)))
+	if len(stock) > 0 {
+		core = append(core, c.injector.CoreAmong(c.source, stock, c.claims.Quorum(len(stock)))...)
+	}
 	return sorted.From(slices.Values(append(core, needed...)))
 }
 
@@ -107,7 +113,7 @@ func (c *core) watchGroups() {
 	}
 	core, damaged := c.healed, c.injector.DamagedDisks()
 	for _, group := range c.cluster.currentGroups() {
-		if !c.cluster.haveQuorums([][]sim.NodeID{group}, except(core, damaged...)) {
+		if !c.claims.HaveQuorums([][]sim.NodeID{group}, except(core, damaged...)) {
 			core = slices.Concat(core, except(group, damaged...))
 			core = slices.Compact(slices.Sorted(slices.Values(core)))
 		}
@@ -125,7 +131,7 @@ func (c *core) lostQuorumToDisks() bool {
 		return false
 	}
 	wasNeeded := len(except(c.healed, damaged...)) < len(c.healed)
-	return wasNeeded || !c.cluster.haveQuorums(c.cluster.currentGroups(), except(c.servers, damaged...))
+	return wasNeeded || !c.claims.HaveQuorums(c.cluster.currentGroups(), except(c.servers, damaged...))
 }
 
 // heal ends the faults among some servers.

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"slices"
-	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/checkname"
@@ -13,9 +12,6 @@ import (
 )
 
 // This file has what the runner does for [faults.ClientDeath].
-
-// longestLease is for how long the other clients may have to wait for what a dead one holds, beyond [Setup.Bound].
-const longestLease = 2 * time.Minute
 
 // withDeath lets a client die in some runs. The clients of a ready workload hold nothing between their requests.
 func (pl *planning) withDeath(plan faults.Plan, clients []string) faults.Plan {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"seedbed.example/internal/base/redact"
+	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/watch"
 	"seedbed.example/internal/plugin/watch/evidence"
@@ -23,7 +24,7 @@ func (r *run) evidence() evidence.Evidence {
 		w.ExpectKind(kind)
 	}
 	all := guests.Evidence(w)
-	if r.judge.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
+	if r.checked && !slices.ContainsFunc(all.Items, isOfCheck) && len(w.Violations()) == 0 {
 		watch.Examined(w).Count("", evidence.OwnChecks, 1)
 		all = guests.Evidence(w)
 	}
@@ -40,7 +41,7 @@ func (r *run) evidence() evidence.Evidence {
 		all.Omit("the answers of the store, because the Setup has no Check")
 	}
 	if s.Check == nil { // otherwise a check that is never called has been replaced, as in a world that builds on another
-		r.countJudgement(w.History(), &all)
+		r.countJudgement(w, &all)
 	}
 	r.operator.countActions(&all)
 	if r.planning.namesUndrawnFaults() {
@@ -58,6 +59,9 @@ func (r *run) evidence() evidence.Evidence {
 		all.ShortSpan = short
 	}
 	all.LateWork = r.lateWork.evidence()
+	if r.claims.MayBeLate && r.patience.slowest > 0 {
+		all.SlowestRecovery = evidence.Recovery{Took: r.patience.slowest, Seed: r.config.Seed}
+	}
 	r.countUses(&all)
 	if ability.Any(r.world, ability.CallSystem) {
 		for _, kind := range r.injector.Occurred() {
@@ -78,13 +82,13 @@ func isOfCheck(item evidence.Item) bool { return item.Check != "" }
 
 // countJudgement is for a run without a [Setup.Check]. It adds whether anything else has judged the answers of its clients, and
 // whether the checks that the test has made for those were called.
-func (c *checkResults) countJudgement(h *history.History, all *evidence.Evidence) {
-	if !hasAnswersToJudge(h) {
+func (c *checkResults) countJudgement(w *engine.World, all *evidence.Evidence) {
+	if !hasAnswersToJudge(w.History()) {
 		return
 	}
-	// A budget says nothing about answers.
+	// A budget says nothing about answers, and a server can't see which ones its clients have got.
 	judges := func(item evidence.Item) bool { return isOfCheck(item) && !item.IsBudget() }
-	isJudged := slices.ContainsFunc(all.Items, judges) || all.Count(evidence.Assertions)+all.Count(evidence.Comparisons) > 0
+	isJudged := slices.ContainsFunc(all.Items, judges) || all.Count(evidence.Comparisons) > 0 || w.HasOutsideAssertion()
 	all.CountUse(evidence.SetupCheck, "", isJudged)
 
 	// A property of rapid has no Setup.Check, and replaces a check by calling another one.

@@ -140,6 +140,39 @@ func TestGroupThatChangesAfterTheFaultsGetsItsQuorum(t *testing.T) {
 	}
 }
 
+func TestServerThatHasLeftItsGroupNeedNotBeHealed(t *testing.T) {
+	for name, test := range map[string]struct {
+		later   [][]sim.NodeID
+		mayLack []sim.NodeID // of the servers that are in no group by then
+	}{
+		"a member is removed":    {[][]sim.NodeID{{1, 2}, {4, 5, 6}}, []sim.NodeID{3}},
+		"a group can't be asked": {[][]sim.NodeID{{4, 5, 6}}, nil},
+	} {
+		groups := func(w *sim.World) [][]sim.NodeID {
+			if w.Now() < 500*time.Millisecond {
+				return twoShards(w)
+			}
+			return test.later
+		}
+		var lacked []sim.NodeID
+		for seed := range uint64(40) {
+			s := grouped(groups, func(s *runner.Setup) {
+				s.Heal = func(core []sim.NodeID) {
+					for id := sim.NodeID(1); id <= 7; id++ {
+						if !slices.Contains(core, id) && !slices.Contains(slices.Concat(test.later...), id) && !slices.Contains(lacked, id) {
+							lacked = append(lacked, id)
+						}
+					}
+				}
+			})
+			mustRun(t, s, runner.Config{Seed: seed, Plan: faults.Plan{}})
+		}
+		if !slices.Equal(lacked, test.mayLack) {
+			t.Errorf("%s: cores have lacked %v, want %v", name, lacked, test.mayLack)
+		}
+	}
+}
+
 func TestWrongGroupsAreRefused(t *testing.T) {
 	for want, groups := range map[string][][]sim.NodeID{"want servers from 1 to 7": {{1, 8}}, "returns no group": nil} {
 		s := grouped(twoShards, func(s *runner.Setup) { s.Groups = func() [][]sim.NodeID { return groups } })

@@ -30,6 +30,12 @@ type fakeHost struct {
 func (h *fakeHost) Err() error          { return h.err }
 func (h *fakeHost) NeedsTimeouts() bool { return false }
 
+func (h *fakeHost) KeepConnections() {}
+
+func (h *fakeHost) ProbeDelay() time.Duration { return 0 }
+
+func (h *fakeHost) LimitStarts(time.Duration) {}
+
 func (h *fakeHost) ExpectStarts(deadline, _ time.Duration, _ []engine.NodeID) {
 	h.deadlines = append(h.deadlines, deadline)
 }

@@ -7,6 +7,7 @@ import (
 	"seedbed.example/internal/base/audience"
 	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/core/engine"
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/guests"
 	"seedbed.example/sim"
@@ -21,8 +22,8 @@ func (r *recovery) awaitPrograms() {
 		heal = nil
 	}
 	r.awaitNodes(heal)
-	r.awaitBackoff()
-	guests.Of(r.world).AwaitPrograms(r.setup.Bound, heal, r.setup.MayExit...)
+	r.awaitLastExit(heal)
+	guests.Of(r.world).AwaitPrograms(r.claims.Bound, heal, r.claims.MayExit...)
 }
 
 // awaitNodes runs the world until the nodes that have halted stay up, and reports one that keeps halting instead.
@@ -59,16 +60,37 @@ func lastEnding(w *engine.World, id sim.NodeID) life.Ending {
 	return endings[len(endings)-1]
 }
 
-// awaitBackoff runs the world while programs keep exiting, as they may until a server that they need has ended its backoff.
-func (r *recovery) awaitBackoff() {
+// awaitLastExit runs the world while programs keep exiting, as they may until a server that they need has ended its backoff, or
+// until a lock has expired. What is left of the bound then belongs to [guests.Supervisor.AwaitPrograms].
+func (r *recovery) awaitLastExit(heal func()) {
 	w := r.world
+	// A program whose starts hang exits only as often as its probe ends them.
+	lately := max(r.claims.Bound, guests.Of(w).ProbeDelay())
 	exitedLately := func(id sim.NodeID) bool {
-		return !slices.Contains(r.setup.MayExit, id) && slices.ContainsFunc(life.Of(w, id).Endings(), func(e life.Ending) bool {
-			return e.Err != nil && e.At > w.Now()-r.setup.Bound
+		return !slices.Contains(r.claims.MayExit, id) && slices.ContainsFunc(life.Of(w, id).Endings(), func(e life.Ending) bool {
+			return e.Err != nil && e.At > w.Now()-lately
 		})
 	}
-	end := func() time.Duration { return r.phases.faultsEnd + r.patience.backoff() + r.patience.detection() }
-	for w.Now() < end() && !r.phases.over() && slices.ContainsFunc(r.servers, exitedLately) {
-		w.RunFor(r.setup.Bound)
+	keepExiting := func() bool { return !r.phases.over() && slices.ContainsFunc(r.servers, exitedLately) }
+	if !ability.Any(w, ability.Connect|ability.RunThreads) || !keepExiting() {
+		return
 	}
+	end := r.phases.faultsEnd + r.patience.length() - r.claims.Bound
+	for w.Now() < end && keepExiting() {
+		w.RunFor(min(r.claims.Bound, end-w.Now()))
+	}
+	if heal == nil || !keepExiting() {
+		return
+	}
+
+	late := r.patience.atDeadline()
+	if late == nil {
+		return
+	}
+	heal()
+	began := w.Now()
+	for late.GoesOn() && keepExiting() {
+		w.RunFor(late.stride())
+	}
+	r.patience.noteRecovery(w.Now() - began - lately)
 }

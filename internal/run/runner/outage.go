@@ -30,7 +30,7 @@ func (p *planner) outage() faults.Plan {
 
 // allowsOvertime reports whether the test leaves it to the search to make the fault phase longer.
 func (b *basis) allowsOvertime(allowed faults.Allowance) bool {
-	return !b.setup.spanIsSet && b.setup.Bound >= defaultBound && !allowed.Excludes(faultkind.Outage)
+	return !b.setup.spanIsSet && !allowed.Excludes(faultkind.Outage)
 }
 
 // outageKinds returns the ways in which a server may be unavailable.

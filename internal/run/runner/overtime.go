@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
 	"seedbed.example/internal/plugin/life"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/guests"
@@ -27,7 +28,6 @@ const (
 type overtime struct {
 	*basis
 	phases  *phases
-	cluster *cluster
 	skipper *skipper
 
 	entry  faults.Entry  // the outage that ends last, or else the entry that waits longest; it may have no fault
@@ -57,7 +57,15 @@ func (o *overtime) plan(plan faults.Plan) {
 	}
 }
 
-func (o *overtime) planned() bool { return o.entry.Fault != nil }
+func (o *overtime) planned() bool { return o.entry.Fault != nil || o.idlesFor > 0 }
+
+// faulty returns how long the overtime has lasted, unless it has had no fault.
+func (o *overtime) faulty() time.Duration {
+	if o.idlesFor > 0 {
+		return 0
+	}
+	return o.lasted
+}
 
 // finishFaultPhase runs the world to the end of the span, and then through the overtime if the run has one. It reports
 // whether there was no violation.
@@ -66,6 +74,8 @@ func (o *overtime) finishFaultPhase() bool {
 	switch {
 	case !o.planned():
 		return w.RunUntil(o.phases.faultsEnd)
+	case o.idlesFor > 0:
+		return w.RunUntil(o.phases.faultsEnd) && o.idle()
 	case faults.Waits(o.entry) > 0:
 		return w.RunUntil(o.phases.faultsEnd) && o.awaitStrikes()
 	default:
@@ -105,17 +115,25 @@ func (o *overtime) runOutage() bool {
 	}
 
 	if budget == 0 {
-		if o.isControl && o.skipper.isHasty() && o.cluster.isService() {
-			// Nothing happens but that time passes. A freeze could make things disappear, or keep a job from removing them,
-			// so the control first waits for as long as the budget of the outage allows twice.
-			lastEvent := w.Counts().Events + patientEvents
-			w.RunWhile(func() bool { return w.Counts().Events < lastEvent }, end)
-			o.skipper.skipUntil(end)
-		}
 		w.RunUntil(end)
 	}
 	for limit := o.cost() + budget; w.Now() < end && o.cost() < limit && !o.phases.over(); {
 		o.step(began, end, limit)
+	}
+	return o.end(began)
+}
+
+// idle lets the time of a control pass, and reports whether there was no violation. It skips what its budget does not cover, and
+// ends there if the world has only nodes, which can't skip.
+func (o *overtime) idle() bool {
+	w := o.world
+	began := w.Now()
+	end := min(began+o.idlesFor, sim.MaxTime)
+	for limit := o.cost() + patientEvents; w.Now() < end && o.cost() < limit && !o.phases.over(); {
+		o.step(began, end, limit)
+	}
+	if w.Now() < end && ability.Any(w, ability.RunThreads) {
+		o.skipper.skipUntil(end)
 	}
 	return o.end(began)
 }

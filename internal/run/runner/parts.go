@@ -8,6 +8,7 @@ import (
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct"
 	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/models"
@@ -35,14 +36,19 @@ type run struct {
 	rest     *rest     // goes on after the clients have finished
 
 	progress     *progress     // how far the clients have come
+	formation    *formation    // whether the servers have found each other
 	core         *core         // ends the faults
 	coreTrial    *coreTrial    // ends further ones if an action needs that
 	replicaJudge *replicaJudge // judges replicas that stay behind: catchup.go and loop.go
 	awaiter      *awaiter      // runs the world while there is progress: await.go
 	recovery     *recovery     // reports a lack of liveness
 
-	expiry *expiry // excuses things that may have expired: excuse.go
-	judge  *judge  // gives the verdict: verdict.go
+	// The last checks set these: see verdict.go.
+	checked         bool            // [Setup.Check] has been called
+	expired         bool            // see [claims.Judgement.Expired]
+	absence         *claims.Absence // for which the run fails, or nil
+	lackingLifetime time.Duration   // that controls have shown its data to have: see lifetime.go
+	review          review          // with which a workload wants to test its violation, or nil
 
 	// The functions of the test set these, and find the run with [runOf].
 	checkResults
@@ -87,12 +93,13 @@ func assemble(b *basis) *run {
 	r.scripts = &scripts{basis: b, phases: r.phases, planning: r.planning, operator: r.operator}
 
 	r.skipper = &skipper{basis: b, phases: r.phases}
-	r.overtime = &overtime{basis: b, phases: r.phases, cluster: r.cluster, skipper: r.skipper}
+	r.overtime = &overtime{basis: b, phases: r.phases, skipper: r.skipper}
 	r.lateWork = &lateWork{basis: b, phases: r.phases, cluster: r.cluster, planning: r.planning, overtime: r.overtime}
 	r.patience = &patience{basis: b, overtime: r.overtime}
 	r.rest = &rest{basis: b, phases: r.phases, cluster: r.cluster, skipper: r.skipper, overtime: r.overtime}
 
 	r.progress = &progress{basis: b, phases: r.phases, rest: r.rest}
+	r.formation = &formation{basis: b, cluster: r.cluster}
 	r.core = &core{basis: b, phases: r.phases, cluster: r.cluster, overtime: r.overtime, progress: r.progress}
 	r.coreTrial = &coreTrial{basis: b, rest: r.rest, operator: r.operator, core: r.core}
 	r.replicaJudge = &replicaJudge{basis: b, cluster: r.cluster, progress: r.progress, core: r.core}
@@ -103,10 +110,7 @@ func assemble(b *basis) *run {
 	r.recovery = &recovery{
 		basis: b, phases: r.phases, cluster: r.cluster, overtime: r.overtime, patience: r.patience, rest: r.rest,
 		progress: r.progress, core: r.core, coreTrial: r.coreTrial, replicaJudge: r.replicaJudge, awaiter: r.awaiter,
-		checks: &r.checkResults,
+		formation: r.formation, checks: &r.checkResults,
 	}
-
-	r.expiry = &expiry{basis: b, phases: r.phases, overtime: r.overtime, rest: r.rest}
-	r.judge = &judge{basis: b, cluster: r.cluster, recovery: r.recovery, expiry: r.expiry, checks: &r.checkResults}
 	return r
 }

@@ -16,6 +16,23 @@ type progress struct {
 	rest   *rest
 
 	noted time.Duration // when a client last called [Client.Progressed], or finished an operation of [Client.Each]
+
+	allNoted []time.Duration // those times after the faults, if the run measures its recovery
+}
+
+// note records that a client has progressed at a time, or that it waits until then of its own accord.
+func (p *progress) note(at time.Duration) {
+	p.noted = at
+	if p.claims.MayBeLate && p.phases.recovered {
+		p.allNoted = append(p.allNoted, at)
+	}
+}
+
+// moments returns the times of all progress after the faults, and perhaps some earlier ones.
+func (p *progress) moments() []time.Duration {
+	moments := slices.Clone(p.allNoted)
+	p.eachAnswer(func(at time.Duration) { moments = append(moments, at) })
+	return moments
 }
 
 // missing returns what [Setup.Missing] says, as the end of a sentence, or "".
@@ -33,13 +50,18 @@ func (p *progress) missing() (text string) {
 // lastAnswer returns when the last operation was answered, or a client progressed without one.
 func (p *progress) lastAnswer() (last time.Duration) {
 	last = p.noted
+	p.eachAnswer(func(at time.Duration) { last = max(last, at) })
+	return last
+}
+
+// eachAnswer calls f with the time of each answer that shows progress.
+func (p *progress) eachAnswer(f func(at time.Duration)) {
 	var succeeded requests
 	for _, op := range p.world.History().Operations() {
 		if op.Outcome != history.Unknown && succeeded.isProgress(&op) {
-			last = max(last, op.Return)
+			f(op.Return)
 		}
 	}
-	return last
 }
 
 // done reports whether all clients have finished, and then the servers.

@@ -22,7 +22,8 @@ func (pl *planning) undrawnFaults(usesDisks bool) (kinds []string) {
 	profile, _ := faults.FindProfile(pl.setup.profile())
 	has := map[evidence.Target]bool{
 		evidence.AnyServer: true, evidence.Cluster: len(pl.servers) > 1, evidence.Disks: usesDisks,
-		evidence.Machines: shape.Connections, evidence.Databases: len(shape.Databases) > 0,
+		evidence.ClusterWithDisks: len(pl.servers) > 1 && usesDisks,
+		evidence.Machines:         shape.Connections, evidence.Databases: len(shape.Databases) > 0,
 		evidence.Clients: pl.setup.Workload.used() && !pl.setup.readyMade(),
 	}
 	allowed := profile.Allowance(shape)

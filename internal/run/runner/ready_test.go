@@ -137,7 +137,7 @@ func TestActionThatNeverEndsViolatesLiveness(t *testing.T) {
 }
 
 // A job that is due by the wall clock comes late by as much as that clock was ahead.
-func TestOffsetOfAClockDoesNotBreakTheDefaultBound(t *testing.T) {
+func TestOffsetOfAClockIsAddedToAnyBound(t *testing.T) {
 	scheduler := func(bound, delay time.Duration) *runner.Scenario {
 		return runner.New("cron", func(w *sim.World) runner.Setup {
 			done := false
@@ -157,7 +157,7 @@ func TestOffsetOfAClockDoesNotBreakTheDefaultBound(t *testing.T) {
 		}
 	}
 	ahead := runner.Config{Plan: faults.Plan{{Fault: faults.ClockOffset{Node: 1, By: faults.Duration(time.Minute)}}}}
-	for want, s := range map[string]*runner.Scenario{"20s later": scheduler(20*time.Second, 10*time.Second), "1m30s later": scheduler(0, time.Hour)} {
+	for want, s := range map[string]*runner.Scenario{"1m20s later": scheduler(20*time.Second, time.Hour), "1m30s later": scheduler(0, time.Hour)} {
 		if r := mustRun(t, s, ahead); !strings.Contains(fmt.Sprint(r.Violations), want) {
 			t.Errorf("got %v, want a violation %s", r.Violations, want)
 		}

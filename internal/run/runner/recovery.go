@@ -26,6 +26,7 @@ type recovery struct {
 	progress     *progress
 	core         *core
 	coreTrial    *coreTrial
+	formation    *formation
 	replicaJudge *replicaJudge
 	awaiter      *awaiter
 	checks       *checkResults
@@ -34,7 +35,11 @@ type recovery struct {
 // awaitClients ends the faults on the core, after which every client must finish in time.
 func (r *recovery) awaitClients() {
 	w, s := r.world, &r.setup
-	r.core.begin(r.coreTrial.tried && r.healsAll)
+	isForming := r.formation.isIncomplete()
+	if isForming {
+		watch.Examined(w).Omit("whether a majority suffices, in runs whose cluster had not formed before the faults. Setup.Ready makes them wait")
+	}
+	r.core.begin(r.coreTrial.tried && r.healsAll || isForming)
 	r.phases.recovered = true
 	if r.overtime.planned() {
 		w.Notify() // see Client.AwaitHeal
@@ -47,6 +52,10 @@ func (r *recovery) awaitClients() {
 	finished := r.awaiter.await(r.phases.faultsEnd, r.progress.done, progress)
 	if finished && s.Done != nil {
 		watch.Examined(w).Count("", evidence.Done, 1)
+	}
+	if finished && r.claims.MayBeLate {
+		since := max(r.phases.faultsEnd, life.StopsEnd(w), r.core.grew)
+		r.patience.noteRecovery(longestGap(since, w.Now(), r.progress.moments()))
 	}
 	if finished || r.phases.over() {
 		return
@@ -77,7 +86,7 @@ func (r *recovery) reportUnfinished(since time.Duration) {
 		report += r.checks.firstError()
 	}
 	when := fmt.Sprintf("fault injection stopped at %v for %s; %s%v later",
-		r.phases.faultsEnd, r.cluster.names(r.core.healed), last, r.patience.length())
+		r.phases.faultsEnd, r.cluster.names(r.core.healed), last, max(r.patience.length(), (w.Now()-since).Truncate(time.Second)))
 	r.recordUnfinished(when, missing, report)
 	w.Violate(checkname.Liveness, "", "%s some %s still had not finished%s\n%s", when, who, cmp.Or(missing, "."), report)
 }
@@ -120,10 +129,11 @@ func (r *recovery) recordUnfinished(when, missing, details string) {
 	case r.setup.Core == 0:
 		text += "The faults of the other servers never end. A majority must make progress despite them."
 		text += r.coreTrial.advice()
-		text += audience.ForAuthor(fmt.Sprintf("\nOnly a system that promises no progress unless all servers work sets Setup.Core to %d. "+
-			"In any other, that would hide a bug.", len(r.servers)))
+		_, counted := r.cluster.dependencies()
+		text += audience.ForAuthor(fmt.Sprintf("\nIf your system needs every server, set Setup.Core to %d. "+
+			"If it should work with a majority, that would hide a bug.", len(counted)))
 		const largestGroup = 5
-		if len(r.servers) > largestGroup {
+		if len(counted) > largestGroup {
 			text += audience.ForAuthor("\nA system that needs a quorum in each of several groups sets Setup.Groups.")
 		}
 	}

@@ -49,6 +49,9 @@ func (c *Client) Clients() int { return c.workload.Clients }
 // Patience returns how long the system may take for an answer after the faults.
 func (c *Client) Patience() time.Duration { return c.workload.run.patience.length() }
 
+// MayBeLate reports whether the system passes if it recovers by itself after that time.
+func (c *Client) MayBeLate() bool { return c.workload.run.claims.MayBeLate }
+
 // AwaitCalm waits until the faults have ended, and then for what outlasts them: an action, and servers that shut down.
 func (c *Client) AwaitCalm() {
 	c.AwaitHeal()
@@ -94,6 +97,23 @@ type ReadyMade struct {
 
 	// Allowed has kinds of fault that profiles may draw as if [Setup.With] had them, but a test need not have them all.
 	Allowed []faultkind.ID
+
+	// Spared has the kinds that it has put into [Setup.Without] only because few systems survive them.
+	Spared []faultkind.ID
+
+	// AssumesSurvival says that the test has not stated which ends of a server its data survives.
+	AssumesSurvival bool
+}
+
+// keepRequestedFaults lets [Setup.With] take precedence over the defaults of a ready workload.
+func (s *Setup) keepRequestedFaults() {
+	if len(s.ready.Spared) == 0 {
+		return
+	}
+	s.Without = slices.DeleteFunc(slices.Clone(s.Without), func(name string) bool {
+		kind := faultkind.ID(name)
+		return slices.Contains(s.ready.Spared, kind) && s.requests(kind)
+	})
 }
 
 func (s *Setup) readyMade() bool { return s.ready.Span != 0 }

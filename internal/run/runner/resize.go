@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"seedbed.example/checkers"
+	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/plugin/watch/figures"
 	"seedbed.example/sim/choice"
 )
@@ -121,10 +122,10 @@ func (r *run) resize(result *Result) {
 	}
 }
 
-// mayBeUnknownByLoad reports whether a run may lack a verdict only because it has more operations than the test has asked for, or
-// clients with habits. A list may be cut off then, or a history too hard to check.
-func (s *series) mayBeUnknownByLoad(r *Result) bool {
-	if r.Verdict != checkers.Unknown || r.run == nil {
+// isUndecidedUnderLoad reports whether a history may be too hard to check only because it has more operations than the test has
+// asked for, or clients with habits. Such a run has shown no violation, so none is lost if it is made again without those.
+func (s *series) isUndecidedUnderLoad(r *Result) bool {
+	if r.reasonKind != reason.Undecided || r.run == nil {
 		return false
 	}
 	return r.run.planning.sizes["operations"] != "" || r.run.planning.hasHabits

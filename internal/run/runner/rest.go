@@ -38,14 +38,11 @@ type rest struct {
 
 // A restRecord says how long the rest of a run was meant to be, and how it went.
 type restRecord struct {
-	decided  bool          // the next five fields are set
+	decided  bool          // the next four fields are set
 	length   time.Duration // 0 if the run has none
 	whole    bool          // no [attempt.restLimit] has made it shorter
 	thorough bool          // if the run fails whenever it skips time, a patient one waits for the whole rest
 	sampled  bool          // if the run holds, it is made again with a rest that skips no time
-
-	// earlier is a shorter length, at which another run looks whether a thing that is absent after the rest was lost before.
-	earlier time.Duration
 
 	waiter sim.NodeID    // the client that looks again after the rest, or 0
 	began  time.Duration // 0 until it has
@@ -97,27 +94,24 @@ func (r *rest) draw() {
 	}
 
 	limit := cmp.Or(r.restLimit, sim.MaxTime/2)
-	if r.isControl {
-		length = limit
-	} else if r.overtime.lasted > 0 {
+	if r.overtime.lasted > 0 {
 		// The time since the end of the span counts as a part of the rest. Otherwise the two would add up, and things
 		// would have to last for longer than the test has said.
 		length = max(length-(r.world.Now()-r.overtime.began), 0)
 	}
+	limit = min(limit, r.drawLimitOfLifetime())
 	r.length, r.whole = min(length, limit), length <= limit
-	if r.setup.Rest == 0 { // so things may expire
-		r.earlier = r.drawEarlierLook()
-	}
 }
 
-// drawEarlierLook returns the default rest or a part of it. The lengths shrink by a factor, down to 74 seconds.
-func (r *rest) drawEarlierLook() time.Duration {
-	const lengths = 8
-	length := defaultRest
-	for range choice.NewStream(r.source, "rest", "earlier look").N(lengths) {
-		length = length * 7 / 10
+// drawLimitOfLifetime lets some rests end just before any data may expire. After a whole rest, the lifetime would excuse data
+// that was lost too early.
+func (r *rest) drawLimitOfLifetime() time.Duration {
+	const lastChecks = 2 * time.Second
+	left := r.phases.origin + r.setup.Lifetime - lastChecks - r.world.Now()
+	if r.setup.Lifetime == 0 || left <= 0 || choice.NewStream(r.source, "rest", "within the lifetime").N(2) == 0 {
+		return sim.MaxTime
 	}
-	return length
+	return left
 }
 
 // AwaitRest waits until the system has come to rest, and reports false at once in a run that does not go on. Meanwhile

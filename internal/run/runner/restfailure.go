@@ -66,7 +66,7 @@ func (t restTrial) decide(withoutRest attempt) (*Result, error) {
 	hasty := t.hasty
 	// Setup.Check is called only after the rest, and mostly fails without one too. A ready workload, which asks for a
 	// review, has made its checks before the rest already.
-	if hasty.rest.over && hasty.run.judge.review == nil {
+	if hasty.rest.over && hasty.run.review == nil {
 		prompt, err := t.series.aside(withoutRest, untilSettled)
 		if err != nil || prompt.Verdict != checkers.Holds {
 			return prompt, err

@@ -11,9 +11,10 @@ const (
 	// One of so many runs with a rest is in the sample.
 	restsPerSample = 8
 
-	// Its rest may have sampleFactor times as many events as the whole hasty run, and sampleEvents in any case.
+	// Its rest may have sampleFactor times as many events as the whole hasty run, and sampleEvents in any case. Those are enough
+	// for a job that polls ten times a second.
 	sampleFactor = 2
-	sampleEvents = 3_000
+	sampleEvents = 20_000
 )
 
 func (s *series) passesInHaste(r *Result) bool {
@@ -31,8 +32,11 @@ func (s *series) sampleRest(hasty *Result) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	// An absence is no violation yet. The control of a patient run is patient too, so no freeze can uphold the excuse.
-	if trial.Verdict == checkers.Holds && !trial.run.expiry.excused.used {
+	if trial.Verdict == checkers.Holds {
+		if trial.rest.isCutShort() {
+			hasty.evidence.Omit("what needs many polls of the settle period, since the servers are too busy to wait for all " +
+				"of it, and are frozen for a part. Let them poll less often in the test, or shorten Setup.Rest")
+		}
 		return hasty, nil
 	}
 	s.latest = patient

@@ -21,10 +21,10 @@ const (
 )
 
 // AskReview has the violation reviewed that the client is about to report.
-func (c *Client) AskReview(r review) { c.workload.run.judge.review = r }
+func (c *Client) AskReview(r review) { c.workload.run.review = r }
 
 func (s *series) needsReview(r *Result) bool {
-	if s.reviewed || !s.counts(r) || r.run == nil || r.run.judge.review == nil {
+	if s.reviewed || !s.counts(r) || r.run == nil || r.run.review == nil {
 		return false
 	}
 	around := &s.latest.around
@@ -33,7 +33,7 @@ func (s *series) needsReview(r *Result) bool {
 
 func (s *series) review(failed *Result) (*Result, error) {
 	s.reviewed = true
-	counting, err := failed.run.judge.review(failed, func(brief any, how Rerun) (*Result, error) {
+	counting, err := failed.run.review(failed, func(brief any, how Rerun) (*Result, error) {
 		repeated := s.latest
 		repeated.around.Brief = brief
 		switch how {

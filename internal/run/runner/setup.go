@@ -12,6 +12,7 @@ import (
 	"seedbed.example/checkers"
 	"seedbed.example/clock"
 	"seedbed.example/internal/core/faultkind"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/sim"
 )
@@ -31,6 +32,7 @@ type Setup struct {
 	Core         int
 	Groups       func() [][]sim.NodeID
 	Rest         time.Duration
+	Lifetime     time.Duration
 	MaxDown      int
 	MaxDrift     int
 	MaxOffset    time.Duration
@@ -72,10 +74,7 @@ type ownFaults struct {
 	ownPlan faults.Plan
 }
 
-const (
-	defaultSpan  = 5 * time.Second
-	defaultBound = 30 * time.Second
-)
+const defaultSpan = 5 * time.Second
 
 // sizes says which of the values that make a run long a setup has set.
 type sizes struct{ Clients, Operations, Span bool }
@@ -125,7 +124,7 @@ func (s *Setup) applyParameters(values Values, defaultProfile string) error {
 	s.stated = s.statedSizes()
 	s.spanIsSet = values["span"] != "" || slices.Contains(s.stated, "span")
 	applyDuration(values, "span", &s.Span, defaultSpan)
-	applyDuration(values, "bound", &s.Bound, defaultBound)
+	applyDuration(values, "bound", &s.Bound, claims.DefaultBound)
 	if profile := values["faults"]; profile != "" {
 		s.Faults = profile
 	} else if s.Faults == "" {
@@ -135,8 +134,8 @@ func (s *Setup) applyParameters(values Values, defaultProfile string) error {
 		values["faults"] = s.Faults
 	}
 	l := &s.Workload
+	defer maps.DeleteFunc(values, func(_, value string) bool { return value == "" })
 	if !l.used() {
-		maps.DeleteFunc(values, func(_, value string) bool { return value == "" })
 		return nil
 	}
 	if given := values["keys"]; l.Keys == 0 && given != "" {
@@ -208,6 +207,9 @@ func (s *Setup) check(servers []sim.NodeID) error {
 		return fmt.Errorf("scenarios.Setup.MaxDelay is %v: want the longest time that a message may take, or 0 for no limit",
 			s.MaxDelay)
 	}
+	if s.Lifetime < 0 {
+		return fmt.Errorf("scenarios.Setup.Lifetime is %v: want how long data lasts at least, or 0 if it never expires", s.Lifetime)
+	}
 	for i, replicas := range s.CatchUp {
 		if replicas == nil || replicas.world == nil {
 			return fmt.Errorf("scenarios.Setup.CatchUp[%d] is nil or a literal: want a result of NewReplicas", i)
@@ -264,20 +266,12 @@ func (s *Setup) profile() faults.ProfileID { return faults.ProfileID(s.Faults) }
 // requests reports whether [Setup.With] has a kind of fault.
 func (s *Setup) requests(kind faultkind.ID) bool { return slices.Contains(s.With, string(kind)) }
 
-// core returns how many of n servers are healed at least.
-func (s *Setup) core(n int) int {
-	if s.Core == 0 {
-		return n/2 + 1
-	}
-	return min(s.Core, n)
-}
-
 // shape describes the servers for [faults.Profile.Draw] and [faults.Plan.Check].
 func (s *Setup) shape(servers int) faults.Shape {
 	return faults.Shape{
 		Nodes: servers, Span: s.Span, Kinds: s.Kinds, Points: s.Points, Alternatives: s.Alternatives, Without: s.Without,
 		With: slices.Concat(s.With, faultkind.Names(s.ready.Allowed...)), Reliable: s.Reliable, Actions: s.actionNames(),
-		AllNeeded: s.core(servers) == servers, Core: s.Core,
+		Core:    s.Core,
 		MaxDown: s.MaxDown, MaxDrift: cmp.Or(s.MaxDrift, faults.DefaultMaxDrift), MaxOffset: s.MaxOffset,
 		MaxDelay: s.MaxDelay,
 	}

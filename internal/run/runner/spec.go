@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"seedbed.example/internal/plugin/ability"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/surroundings"
 	"seedbed.example/sim"
@@ -51,7 +53,20 @@ func (r *run) resolve(values Values) error {
 	if s.Done == nil && s.Missing != nil {
 		s.Done = func() bool { return s.Missing() == "" }
 	}
+	s.keepRequestedFaults()
+	statesBound := s.Bound != 0 || values["bound"] != ""
 	err := s.applyParameters(values, config.defaultProfile())
+	r.claims = claims.Claims{
+		Bound: s.Bound, Lifetime: s.Lifetime, Core: s.Core, RestDown: s.RestDown, MayExit: s.MayExit,
+		// The timers of nodes are written for the test. Real code has those of production, which may take minutes.
+		MayBeLate: !statesBound && ability.Any(r.world, ability.Connect|ability.RunThreads),
+	}
+	if r.claims.MayBeLate { // a saved run would otherwise state the default
+		delete(values, "bound")
+	}
+	if r.scenario.general && s.Lifetime == 0 { // nothing expires in a bundled scenario
+		r.claims.Lifetime = sim.MaxTime
+	}
 	r.askedSpan, r.phases.faultsEnd = s.Span, s.Span
 	groups, wrongGroups := r.cluster.firstGroups()
 	r.cluster.initialGroups, r.cluster.groups = groups, groups
@@ -77,4 +92,13 @@ func (r *Result) OwnValues() Values {
 		return nil
 	}
 	return stated
+}
+
+// Claims returns what the system of the run promises. They are the zero value if a test has driven the run.
+func (r *Result) Claims() claims.Claims {
+	run, ok := runOf(r.World)
+	if !ok {
+		return claims.Claims{}
+	}
+	return run.claims
 }

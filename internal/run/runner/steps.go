@@ -45,6 +45,7 @@ func (sc *scripts) playSteps(plan faults.Plan) {
 	}
 	if sc.extent() == steplist.ListHealed {
 		sc.phases.faultsEnd, sc.setup.Bound = 0, max(sc.setup.Bound/10, min(sc.setup.Bound, time.Second))
+		sc.claims.Bound = sc.setup.Bound
 	}
 	sc.phases.faultsEnd = max(sc.phases.faultsEnd, w.Now()+steplist.ShortestDowntime) // the last step may be a crash
 }

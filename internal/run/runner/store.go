@@ -252,7 +252,7 @@ func (c *storeClient) await(read history.Input) {
 		}
 		pause := 10 * time.Millisecond // at least, since a store may fail at once
 		r := c.workload.run
-		if r.overtime.lasted > 0 || r.patience.detection() > 0 { // the wait may take minutes, or an hour
+		if r.overtime.lasted > 0 || r.patience.aftermath().SilentLoss || r.patience.isExtended { // the wait may take minutes, or an hour
 			pause = max(pause, (r.world.Now()-r.phases.faultsEnd)/16)
 		}
 		if wait := pause - (c.Elapsed() - asked); wait > 0 {

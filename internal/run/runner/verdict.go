@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -11,96 +10,67 @@ import (
 	"seedbed.example/internal/base/reason"
 	"seedbed.example/internal/core/engine"
 	"seedbed.example/internal/plugin/conduct/steplist"
+	"seedbed.example/internal/plugin/watch"
+	"seedbed.example/internal/plugin/watch/evidence"
 	"seedbed.example/internal/plugin/watch/figures"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/guests"
 )
 
-// A judge gives a run its verdict.
-type judge struct {
-	*basis
-	cluster  *cluster
-	recovery *recovery
-	expiry   *expiry
-	checks   *checkResults
+// judge makes the last checks of a run, and gives its result the verdict. The phases have ended, and the world is still open.
+func (r *run) judge(result *Result) {
+	facts := r.gatherFacts()
+	judgement := claims.Judge(&r.claims, facts)
+	result.Verdict, result.Violations = judgement.Verdict, judgement.Violations
+	r.expired = judgement.Expired
+	if judgement.Expired {
+		watch.Examined(r.world).Count("", evidence.Expired, 1)
+	}
 
-	review         review // with which a workload wants to test its violation, or nil
-	checked        bool   // [Setup.Check] has been called
-	checkIsExcused bool   // it has returned violations, and the run has passed over them
-}
+	absence, isAbsence := claims.AbsenceIn(judgement.Violations, facts.History)
+	if isAbsence {
+		r.absence = &absence
+	}
 
-// decide gives the result of a run its verdict, after the phases have ended and before the world is closed.
-func (j *judge) decide(result *Result) {
-	verdict, violations := j.check()
-	result.Verdict, result.Violations = verdict, violations
-
-	var doubt reason.Reason
-	switch verdict {
-	case checkers.Unknown:
-		doubt = reason.New(reason.Undecided, cmp.Or(j.checks.undecided, outOfTime))
-	case checkers.Violated:
-		doubt = cmp.Or(unsupported(j.world, violations), j.excuse(violations[0]))
+	doubt := judgement.Reason
+	if judgement.Verdict == checkers.Violated {
+		doubt = unsupported(r.world, judgement.Violations)
 	}
 	if doubt.Exists() {
 		result.SetUnknown(doubt)
 	}
 }
 
-// outOfTime is the [Result.Reason] after a check that could not decide.
-const outOfTime = "the check could not decide: its work is limited, and it decides more " +
-	"if there are fewer operations on one key, or if all written values differ"
-
-// check returns what the world and [Setup.Check] have found. There are violations if and only if the verdict is violated.
-func (j *judge) check() (verdict checkers.Verdict, found []checkers.Violation) {
-	w := j.world
-	if j.setup.Check != nil && len(w.Violations()) == 0 && j.extent() != steplist.ListOnly {
-		w.CatchPanic("the check", func() { verdict, found = j.setup.Check() })
-		j.checked = true
+// gatherFacts calls [Setup.Check], and sees whether the servers stay up. It leaves out what could not change the verdict.
+func (r *run) gatherFacts() *claims.Facts {
+	w := r.world
+	f := &claims.Facts{
+		Servers: r.servers, Groups: r.cluster.initialGroups,
+		Damaged: r.injector.DamagedDisks(), Emptied: r.injector.EmptiedDisks(), IgnoredSyncs: r.injector.IgnoredSyncs(),
 	}
-	verdict, found = reconcile(verdict, found)
-	if verdict == checkers.Violated && j.expiry.excusesAll(found) {
-		verdict, found, j.checkIsExcused = checkers.Holds, nil, true
+	if r.claims.Lifetime > 0 { // it is too costly to compute for each run
+		f.ClockSpread = r.clockSpread()
 	}
+	if r.setup.Check != nil && len(w.Violations()) == 0 && r.extent() != steplist.ListOnly {
+		w.CatchPanic("the check", func() { f.Check.Verdict, f.Check.Violations = r.setup.Check() })
+		f.Check.Undecided, r.checked = r.undecided, true
+	}
+	f.History = w.History().Operations()
 
-	// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
-	if verdict != checkers.Violated && len(w.Violations()) == 0 && j.extent() == steplist.WholeRun {
-		j.recovery.awaitPrograms()
+	// A trial of the shrinker may end before the servers have settled, and before the figures do.
+	isOpen := len(w.Violations()) == 0 && r.extent() == steplist.WholeRun && len(claims.Judge(&r.claims, f).Violations) == 0
+	if isOpen {
+		// This may run the world further, so it comes after the check, which must see the state at the end of the phases.
+		r.recovery.awaitPrograms()
+		// A list of steps that a failure was shrunk to has lost most of its load, and so has the script that is written from it.
+		isShrunk := r.followsList() && (r.config.Script == nil || r.config.KeepLimits)
+		f.Overruns = overruns(w, isShrunk)
 	}
 	if len(w.Violations()) == 0 {
-		w.CatchPanic("the description of operations", func() { addCounterexamples(found) })
+		w.CatchPanic("the description of operations", func() { addCounterexamples(f.Check.Violations) })
 	}
-	if len(w.Violations()) > 0 {
-		return checkers.Violated, violationsOf(w)
-	}
-
-	// A wrong answer matters more than its cost. A trial of the shrinker may end before the figures do.
-	if verdict != checkers.Violated && j.extent() == steplist.WholeRun {
-		// A list of steps that a failure was shrunk to has lost most of its load, and so has the script that is written from it.
-		isShrunk := j.followsList() && (j.config.Script == nil || j.config.KeepLimits)
-		exceeded := overruns(w, isShrunk)
-		if len(exceeded) > 0 {
-			return checkers.Violated, exceeded
-		}
-	}
-	return verdict, found
-}
-
-// reconcile makes the two results of a user's check agree with each other.
-func reconcile(verdict checkers.Verdict, found []checkers.Violation) (checkers.Verdict, []checkers.Violation) {
-	if len(found) > 0 {
-		return checkers.Violated, found
-	}
-	var mistake string
-	switch verdict {
-	case "", checkers.Holds:
-		return checkers.Holds, found
-	case checkers.Unknown:
-		return checkers.Unknown, found
-	case checkers.Violated:
-		mistake = "Setup.Check returned the verdict violated, without a violation"
-	default:
-		mistake = fmt.Sprintf("Setup.Check returned the verdict %q: want checkers.Holds, Violated or Unknown", verdict)
-	}
-	return checkers.Violated, []checkers.Violation{{Checker: string(checkname.Check), Message: mistake}}
+	f.Stopped = violationsOf(w)
+	return f
 }
 
 // violationsOf returns the violations that have stopped a world, with their times in their messages.

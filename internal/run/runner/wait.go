@@ -30,28 +30,29 @@ type skippedWaits struct {
 	passedLate bool // and after its deadline
 }
 
-// A wait is that of a client for servers to converge, after the faults.
-type wait struct {
+// A Wait is that of a client for servers to converge, after the faults.
+type Wait struct {
 	client   *Client
+	began    time.Duration
 	deadline time.Duration
 	events   uint64        // of the world, when it began
 	skipped  time.Duration // by the run, when it began
 }
 
 // BeginWait returns a wait whose check is made at a deadline.
-func (c *Client) BeginWait(deadline time.Duration) *wait {
+func (c *Client) BeginWait(deadline time.Duration) *Wait {
 	r := c.workload.run
-	return &wait{client: c, deadline: deadline, events: r.world.Counts().Events, skipped: r.skipper.skipped}
+	return &Wait{client: c, began: r.world.Now(), deadline: deadline, events: r.world.Counts().Events, skipped: r.skipper.skipped}
 }
 
 // IsHasty reports whether the run skips all of a wait that it can.
-func (w *wait) IsHasty() bool {
+func (w *Wait) IsHasty() bool {
 	r := w.client.workload.run
 	return r.maySkip && r.waits == hastyWaits
 }
 
 // Pause is like [sim.Process.Sleep], but skips as much of the time as the run may.
-func (w *wait) Pause(length time.Duration) {
+func (w *Wait) Pause(length time.Duration) {
 	// A job may need several polls, so a long pause has several freezes.
 	const pieces = 4
 	r := w.client.workload.run
@@ -68,14 +69,25 @@ func (w *wait) Pause(length time.Duration) {
 			r.skipper.inWaits.happened = true
 		}
 		// It is the client that waits, so the service is not taken to be stuck.
-		r.progress.noted = r.world.Now() + piece
+		r.progress.note(r.world.Now() + piece)
 		w.client.Sleep(piece)
 	}
 }
 
+// AtDeadline is called when the check has failed at the deadline. It returns nil if the wait ends there. If the system may be
+// late, a run that then fails is made again, and gets an extension.
+func (w *Wait) AtDeadline() *Extension { return w.client.workload.run.patience.atDeadline() }
+
+// Extend returns an extension in any case. It is for a workload that reviews its own failures.
+func (w *Wait) Extend() *Extension { return w.client.workload.run.patience.extend() }
+
 // Pass tells the run that the check has passed.
-func (w *wait) Pass() {
+func (w *Wait) Pass() {
 	r := w.client.workload.run
+	r.patience.noteRecovery(r.world.Now() - w.began)
+	if r.world.Now() > w.deadline {
+		r.patience.wasLate = true
+	}
 	if r.skipper.skipped == w.skipped {
 		return
 	}
@@ -86,7 +98,7 @@ func (w *wait) Pass() {
 }
 
 // skippable returns how much of the coming time may be skipped.
-func (w *wait) skippable(length time.Duration) time.Duration {
+func (w *Wait) skippable(length time.Duration) time.Duration {
 	r := w.client.workload.run
 	if w.IsHasty() {
 		return length
@@ -99,7 +111,7 @@ func (w *wait) skippable(length time.Duration) time.Duration {
 		return 0
 	}
 	// The servers still get the whole bound before the deadline.
-	return min(length, w.deadline-r.setup.Bound-r.world.Now())
+	return min(length, w.deadline-r.claims.Bound-r.world.Now())
 }
 
 // mayDependOnWait reports whether a run may have its verdict only because its clients have skipped time.
@@ -112,7 +124,7 @@ func (s *series) mayDependOnWait(r *Result) bool {
 		return skipped.passed
 	}
 	// The check of a workload that asks for a review has failed before that time too. But what it calls late may be lost.
-	if r.run.judge.review != nil {
+	if r.run.review != nil {
 		return skipped.passedLate && s.latest.waits != longWaits
 	}
 	return skipped.happened && !s.latest.around.Purpose.TrustsSkips()

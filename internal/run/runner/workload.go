@@ -263,7 +263,7 @@ func (c *Client) admitted(n int) bool {
 }
 
 // Progressed is scenarios.Client.Progressed, which has its documentation.
-func (c *Client) Progressed() { c.workload.run.progress.noted = c.workload.world.Now() }
+func (c *Client) Progressed() { c.workload.run.progress.note(c.workload.world.Now()) }
 
 // AwaitHeal is scenarios.Client.AwaitHeal, which has its documentation.
 func (c *Client) AwaitHeal() {

@@ -49,8 +49,11 @@ func (p Purpose) Disturbs() bool { return p != Diagnosis && p != Review && p != 
 // RepeatsFailure reports whether a run that has taken shortcuts is made again if it fails.
 func (p Purpose) RepeatsFailure() bool { return p != Review && p != NegativeControl }
 
+// IsTrial reports whether the caller only asks whether the run fails.
+func (p Purpose) IsTrial() bool { return p == Trial || p == Candidate }
+
 // NeedsNewProcesses reports whether that second run gives each start of a program a new process.
-func (p Purpose) NeedsNewProcesses() bool { return p != Trial && p != Candidate }
+func (p Purpose) NeedsNewProcesses() bool { return !p.IsTrial() }
 
 // TrustsSkips reports whether a failure stands although its run has skipped time.
 func (p Purpose) TrustsSkips() bool { return p == Candidate || p == NegativeControl }

@@ -66,7 +66,7 @@ func TestSessionErrorsNameTheFileAndLine(t *testing.T) {
 		"nothing known":             {hunt, "{}\n", "results.jsonl: line 1: want a \"failure\""},
 		"failure of words":          {hunt, `{"failure":"no"}` + "\n", "results.jsonl: line 1: "},
 		"another hunt.json":         {`{"name":"x"}`, "", "hunt.json: line 1: "},
-		"a newer version":           {`{"seedbed-hunt":8,"scenario":7,"more":0}`, "", "version 8 is too new"},
+		"a newer version":           {`{"seedbed-hunt":9,"scenario":7,"more":0}`, "", "version 9 is too new"},
 		"another program's results": {"", "12 of 30", "hunt.json does not: choose another directory"},
 	} {
 		t.Run(name, func(t *testing.T) {

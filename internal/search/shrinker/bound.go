@@ -2,6 +2,7 @@ package shrinker
 
 import (
 	"context"
+	"slices"
 	"sort"
 	"time"
 
@@ -29,10 +30,13 @@ func (sh *shrinker) findShorterBounds() {
 	const divisor, shortest = 5, time.Second // below that, most timeouts of clients would look like the violation
 	before := sh.state
 	waitIsCostly := sh.machines || sh.programs || sh.longStall
-	if !waitIsCostly || !checkname.Is(sh.want.Checker, checkname.Liveness) || before.shrunk.Result.Values["bound"] == "" {
+	if !waitIsCostly || !checkname.Is(sh.want.Checker, checkname.Liveness) || !sh.hasBoundParameter() {
 		return
 	}
-	for bound := before.shrunk.Result.Values.Duration("bound") / divisor; bound >= shortest; bound /= divisor {
+	if sh.claims.MayBeLate { // without a bound, each candidate that fails would be made again with a far longer wait
+		sh.bounds = append(sh.bounds, sh.claims.Bound)
+	}
+	for bound := sh.claims.Bound / divisor; bound >= shortest; bound /= divisor {
 		events := sh.shrunk.Result.Counts.Events
 		if !sh.tryBound(bound) || sh.shrunk.Result.Counts.Events > events/2 {
 			break
@@ -40,6 +44,10 @@ func (sh *shrinker) findShorterBounds() {
 		sh.bounds = append(sh.bounds, bound)
 	}
 	sh.restore(before)
+}
+
+func (sh *shrinker) hasBoundParameter() bool {
+	return slices.ContainsFunc(sh.Scenario.Parameters, func(p runner.Parameter) bool { return p.ID == "bound" })
 }
 
 // isLongStall reports whether a run of nodes has spent many events on waiting for its bound.

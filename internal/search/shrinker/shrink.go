@@ -12,6 +12,7 @@ import (
 	"seedbed.example/internal/base/checkname"
 	"seedbed.example/internal/base/progress"
 	"seedbed.example/internal/report/explain"
+	"seedbed.example/internal/run/claims"
 	"seedbed.example/internal/run/faults"
 	"seedbed.example/internal/run/runner"
 	"seedbed.example/internal/search/executor"
@@ -185,7 +186,7 @@ func (s Shrink) newShrinker(ctx context.Context, given *runner.Result) *shrinker
 	}
 	details := given
 	sh := &shrinker{
-		Shrink: s, ctx: ctx, stated: details.Stated(), clients: clientNames(given),
+		Shrink: s, ctx: ctx, stated: details.Stated(), claims: details.Claims(), clients: clientNames(given),
 		want: want, start: start, servers: given.Values["nodes"], kinds: given.Injected,
 		machines: given.Inventory().Machines, programs: len(given.Inventory().Programs) > 0, database: given.Inventory().Postgres != "",
 		unfair:  !details.Allowance().Expects(given.Plan),
@@ -225,6 +226,7 @@ type shrinker struct {
 	servers string             // its parameter "nodes"
 	kinds   map[string]int     // how often each kind of fault occurs in it
 	stated  []string           // the parameters that must keep their values: see stated.go
+	claims  claims.Claims      // of its system
 	clients []string           // the names of its clients
 	failed  map[fingerprint]bool
 	pool    *executor.Pool

@@ -20,7 +20,7 @@ import (
 
 // sessionVersion is the version of the files of a [SavedHunt]. Version 1 has neither the pattern of ignored failures
 // nor the program. The later ones differ in the search that made their runs.
-const sessionVersion = 7
+const sessionVersion = 8
 
 // A HuntSpec is everything that determines the runs of a hunt and what counts as a failure, as JSON. The number of
 // runs is not part of it, so that a hunt can be extended or divided.

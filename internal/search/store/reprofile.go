@@ -23,7 +23,7 @@ import (
 )
 
 // ReproVersion is the version of the repro files that are written. [ReadRepro] reads this and all earlier versions.
-const ReproVersion = 8
+const ReproVersion = 9
 
 // ReproSuffix is the end of the name of every repro file.
 const ReproSuffix = ".repro.json"
@@ -95,7 +95,17 @@ func ReadRepro(in io.Reader) (*Repro, error) {
 		return nil, err
 	}
 	file.dropKindOfPassedPanic()
+	file.dropDefaultBound()
 	return &file.Repro, nil
+}
+
+// dropDefaultBound is for a file of real code up to version 8, which has a bound even if its test has stated none.
+func (r *Repro) dropDefaultBound() {
+	const lastWithDefault = 8
+	hasRealCode := r.Versions.Modules != "" || len(r.Versions.Programs) > 0 || r.Versions.Postgres != ""
+	if r.Version <= lastWithDefault && hasRealCode && r.Parameters["bound"] == "30s" && r.Stated["bound"] == "" {
+		delete(r.Parameters, "bound")
+	}
 }
 
 // checkVersion checks that data is JSON with a known version. It ignores all

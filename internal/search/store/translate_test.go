@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"slices"
 	"testing"
@@ -36,6 +37,26 @@ func TestOnlyOldFilesLoseTheKindOfAPanicUnderPackageSync(t *testing.T) {
 		}
 		if today.SameKind(repro.Violation) != c.matches {
 			t.Errorf("%s: the kind is %q; want that it matches another panic: %v", c.name, repro.Violation.Kind, c.matches)
+		}
+	}
+}
+
+func TestOnlyOldFilesOfRealCodeLoseTheDefaultBound(t *testing.T) {
+	const file = `{"seedbed-repro": %d, "scenario": "s", "parameters": {"bound": %q}, "plan": [], "traceHash": "0000000000000000",
+		"versions": {"modules": %q}, "setup": {%s}}`
+	for _, c := range []struct {
+		version                      int
+		bound, modules, stated, want string
+	}{
+		{8, "30s", "m@v1", "", ""},
+		{8, "45s", "m@v1", "", "45s"},
+		{8, "30s", "m@v1", `"bound": "30s"`, "30s"},
+		{8, "30s", "", "", "30s"},
+		{9, "30s", "m@v1", "", "30s"},
+	} {
+		repro, err := ReadRepro(bytes.NewReader(fmt.Appendf(nil, file, c.version, c.bound, c.modules, c.stated)))
+		if err != nil || repro.Parameters["bound"] != c.want {
+			t.Errorf("%+v: got %v, %v", c, repro, err)
 		}
 	}
 }

@@ -31,6 +31,8 @@ type Evidence struct {
 	ShortSpan ShortSpan `json:"shortSpan,omitzero"`
 	LateWork  LateWork  `json:"lateWork,omitzero"`
 
+	SlowestRecovery Recovery `json:"slowestRecovery,omitzero"`
+
 	Reached []Reach `json:"reached,omitempty"`
 
 	// Undrawn has the kinds of [RealFaults] that the setups of some runs could not draw.
@@ -83,7 +85,7 @@ const (
 	ExcusedAnswers    = "changes were not checked, since their answers lacked the ID"
 	ExcusedReads      = "reads did not find a new thing, but may have been errors or have skipped it between pages"
 	ExcusedInvalid    = "things were not checked, since an invalid request for them was not refused"
-	ExcusedExpiry     = "runs were excused for things that were gone after minutes"
+	Expired           = "checks missed data that was older than Setup.Lifetime"
 	MayEnd            = "runs allowed the kind of end that the service promises to survive"
 )
 
@@ -148,7 +150,7 @@ var singular = map[string]string{
 	ReadAtOnce:        "thing was read as soon as it was acknowledged",
 	ExcusedAnswers:    "change was not checked, since its answer lacked the ID",
 	ExcusedInvalid:    "thing was not checked, since an invalid request for it was not refused",
-	ExcusedExpiry:     "run was excused for things that were gone after minutes",
+	Expired:           "check missed data that was older than Setup.Lifetime",
 	ExcusedReads:      "read did not find a new thing, but may have been an error or have skipped it between pages",
 }
 
@@ -211,7 +213,7 @@ func (i Item) Excused() bool {
 
 var excuses = []string{
 	ExcusedPanics, ExcusedAssertions, ExcusedExits, ExcusedReplicas, ExcusedChanges, ExcusedDeletions,
-	ExcusedAnswers, ExcusedReads, ExcusedInvalid, ExcusedExpiry,
+	ExcusedAnswers, ExcusedReads, ExcusedInvalid, Expired,
 }
 
 // An Error is what an operation of a client has returned, and how often.
@@ -240,6 +242,7 @@ func (e *Evidence) Add(other *Evidence) {
 	e.Finished = e.Finished || other.Finished
 	e.ShortSpan.add(other.ShortSpan)
 	e.LateWork.add(other.LateWork)
+	e.SlowestRecovery.add(other.SlowestRecovery)
 	if len(other.Undrawn) > 0 {
 		e.Undrawn = union(e.Undrawn, other.Undrawn)
 	}
@@ -370,7 +373,7 @@ func (e *Evidence) Summary() string {
 	default:
 		examined = []string{"only that the system kept running, since no check or assertion of the world was evaluated"}
 	}
-	return strings.Join(slices.Concat(examined, damaged, e.versionClauses(), excused), "; ")
+	return strings.Join(slices.Concat(examined, damaged, e.versionClauses(), excused, e.SlowestRecovery.clauses()), "; ")
 }
 
 // StaysUp ends the name of the situation of each program. Saved hunts have these names as keys.

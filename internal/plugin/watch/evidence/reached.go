@@ -74,7 +74,8 @@ const (
 	AnyServer Target = iota
 	Cluster          // several servers
 	Disks            // that its servers use
-	Machines         // or programs
+	ClusterWithDisks
+	Machines // or programs
 	Databases
 	Clients
 )
@@ -95,6 +96,7 @@ var RealFaults = []RealFault{
 	{faultkind.WriteError, "failing writes", Disks},
 	{faultkind.DiskFull, "full disks", Disks},
 	{faultkind.BitRot, "damaged data", Disks},
+	{faultkind.EmptyDisk, "lost disks", ClusterWithDisks},
 	{faultkind.NewAddress, "new addresses", Machines},
 	{faultkind.Blackhole, "connections that die silently", Machines},
 	{faultkind.Failover, "failovers of the database", Databases},

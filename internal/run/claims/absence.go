@@ -1,34 +1,43 @@
-package runner
+package claims
 
 import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"seedbed.example/checkers"
 	"seedbed.example/internal/base/checkname"
 	"seedbed.example/sim/history"
 )
 
-// This file recognizes the symptom of excuse.go in what the checks of a history have found.
+// An Absence is data that should be there, and is not.
+type Absence struct {
+	Written time.Duration // the earliest time at which it may have been written
+	Missed  time.Duration // when it was first seen to be absent
+}
 
-// excusesAll reports whether the run passes over all violations that [Setup.Check] has returned.
-func (e *expiry) excusesAll(found []checkers.Violation) bool {
-	operations := e.world.History().Operations()
-	first := e.world.Now()
-	for _, v := range found {
+// Age returns how old the data may have been when it was missed.
+func (a Absence) Age() time.Duration { return a.Missed - a.Written }
+
+// AbsenceIn reports whether there are violations, and each of them is only an absence of data. It returns the youngest one.
+func AbsenceIn(found []checkers.Violation, all []history.Operation) (youngest Absence, ok bool) {
+	for i := range found {
 		// Only the checkers of Seedbed name an operation. Any other violation is the test's own.
-		if v.Counterexample == nil || !showsAbsence(&v, operations) {
-			return false
+		example := found[i].Counterexample
+		if example == nil || !showsAbsence(&found[i], all) {
+			return Absence{}, false
 		}
-		first = min(first, v.Counterexample.Unexplained.Return)
+		absence := Absence{Written: example.Unexplained.Call, Missed: example.Unexplained.Return}
+		for _, op := range example.Operations {
+			absence.Written = min(absence.Written, op.Call)
+			absence.Missed = max(absence.Missed, op.Return)
+		}
+		if i == 0 || absence.Age() < youngest.Age() {
+			youngest = absence
+		}
 	}
-	youngest := e.ageAt(first)
-	if !e.mayHaveExpired(youngest) {
-		return false
-	}
-	e.excuseAbsence(youngest)
-	return true
+	return youngest, len(found) > 0
 }
 
 // showsAbsence reports whether an answer is wrong only in that it lacks something.
@@ -75,7 +84,7 @@ func inputAndOutput(op *history.Operation) (in history.Input, out history.Output
 	return in, out, hasInput && hasOutput
 }
 
-// elementsOf splits a value into what single operations of a [Workload] have written. An append begins with a plus.
+// elementsOf splits a value into what single operations of a workload have written. An append begins with a plus.
 func elementsOf(value string) []string {
 	return strings.FieldsFunc(value, func(c rune) bool { return c == '+' })
 }
