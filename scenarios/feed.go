@@ -14,7 +14,8 @@ import (
 // store. Each client publishes unique values, and subscribes for a while, again and again. After the faults it reads to the
 // end.
 //
-// Each subscriber must get each value whose Publish has succeeded at least once, and nothing that was not published. The
+// Each subscriber must get each value whose Publish has succeeded at least once, and nothing that was not published. A
+// subscription that stays open must also get what is published meanwhile. [Setup.Bound] says how long both may take. The
 // history has a Publish as an enqueue, and a subscription as a drain.
 //
 // With a client library, the functions look like these:
@@ -30,8 +31,8 @@ type Feed struct {
 	// only if the system recognizes the repetition.
 	Publish func(p *sim.Process, value string) error
 
-	// Subscribe subscribes from a position, passes on what is delivered, and disconnects when the time is up. Its error is only
-	// logged, and may say no more than that.
+	// Subscribe subscribes from a position, passes on what is delivered, and disconnects when the time is up. If it polls, it may
+	// return earlier. Its error is only logged, and may say no more than that.
 	Subscribe func(p *sim.Process, s *Subscription) error
 
 	// ExactlyOnce promises that no subscriber gets a value twice.
@@ -64,7 +65,7 @@ func (f Feed) Setup(w *sim.World) Setup {
 	if f.Publish == nil || f.Subscribe == nil {
 		panic("scenarios: a Feed needs both Publish and Subscribe")
 	}
-	run := &feedRun{Feed: f, world: w}
+	run := &feedRun{Feed: f, world: w, refused: make(map[string]bool)}
 	w.Examined(examinedValues, 0)
 	return Setup{Workload: Workload{Operations: 30, Client: run.client}, Check: run.check}
 }
@@ -73,13 +74,17 @@ func (f Feed) Setup(w *sim.World) Setup {
 type feedRun struct {
 	Feed
 	world        *sim.World
-	acknowledged []string      // the values whose Publish has succeeded so far
-	subscribers  []*subscriber // by the number of the client in the history, from 1; nil for other clients
+	acknowledged []string        // the values whose Publish has succeeded so far
+	subscribers  []*subscriber   // by the number of the client in the history, from 1; nil for other clients
+	clients      int             // how many of them are not nil
+	refused      map[string]bool // the values whose Publish has returned Feed.Failed
+	live         liveCheck
 }
 
 // A subscriber is what a client knows. It survives a crash of the client.
 type subscriber struct {
 	published int
+	isReading bool   // the faults have ended, and it reads to the end
 	lastNote  string // about an error, so that a series of them has one line
 	after     int64
 	seen      map[string]bool
@@ -92,6 +97,7 @@ func (r *feedRun) client(c *Client) {
 	r.subscribers = append(r.subscribers, make([]*subscriber, max(number-len(r.subscribers), 0))...)
 	if r.subscribers[number-1] == nil {
 		r.subscribers[number-1] = &subscriber{seen: make(map[string]bool)}
+		r.clients++
 	}
 	s := r.subscribers[number-1]
 	c.Each(func(i int) {
@@ -103,52 +109,7 @@ func (r *feedRun) client(c *Client) {
 	})
 	c.AwaitHeal()
 	r.readToEnd(c, s)
-}
-
-// How long a subscriber waits for a value, after it has received one that was published later. A feed without positions may
-// deliver it again when an acknowledgement is overdue.
-const (
-	patienceWithPositions = 10 * time.Second
-	patienceWithout       = 2 * time.Minute
-)
-
-// readToEnd subscribes until the subscriber has all values that were acknowledged before, or until they must be lost. Only a
-// later value shows that the feed works at all. Until one arrives nothing counts as progress, so the run may violate liveness.
-func (r *feedRun) readToEnd(c *Client, s *subscriber) {
-	const mostLater, round = 5, time.Second
-	var later []string
-	var overtaken time.Duration // when the last news has come, once one of those has
-	for {
-		if len(later) < mostLater && !slices.ContainsFunc(later, s.has) {
-			value := fmt.Sprintf("c%d-last%d", r.world.Client(c.ID()), s.published)
-			before := len(r.acknowledged)
-			if !r.publish(c, s, value) {
-				c.Sleep(round / 4)
-				continue
-			}
-			if len(later) == 0 {
-				s.due = before
-			}
-			later = append(later, value)
-		}
-		known := len(s.seen)
-		r.subscribe(c, s, round)
-		if !slices.ContainsFunc(later, s.has) {
-			continue
-		}
-		if len(s.seen) > known {
-			overtaken = c.Elapsed()
-		}
-		patience := patienceWithPositions
-		if s.after == 0 {
-			patience = patienceWithout
-		}
-		isMissing := func(value string) bool { return !s.has(value) }
-		if !slices.ContainsFunc(r.acknowledged[:s.due], isMissing) || c.Elapsed()-overtaken >= patience {
-			return
-		}
-		c.Progressed()
-	}
+	r.checkLiveDelivery(c, s)
 }
 
 func (s *subscriber) has(value string) bool { return s.seen[value] }
@@ -167,11 +128,12 @@ func (r *feedRun) publish(c *Client, s *subscriber, value string) bool {
 	s.published++
 	operation := c.Invoke(history.Input{F: history.Enqueue, Value: value})
 	err := r.Publish(c.Process, value)
+	r.refused[value] = r.Failed != nil && errors.Is(err, r.Failed)
 	switch {
 	case err == nil:
 		operation.OK(history.Output{})
 		r.acknowledged = append(r.acknowledged, value)
-	case r.Failed != nil && errors.Is(err, r.Failed):
+	case r.refused[value] && !s.isReading: // which would count as progress
 		operation.Failed()
 	default:
 		s.note(c, "publishing fails", err)
@@ -189,7 +151,7 @@ func (r *feedRun) subscribe(c *Client, s *subscriber, lasts time.Duration) {
 	batch := slices.Clone(subscription.received)
 	if len(batch) == 0 {
 		s.note(c, fmt.Sprintf("a subscription after %d brings nothing", s.after), err)
-		operation.Failed()
+		operation.Unknown()
 	} else {
 		values := make([]string, len(batch))
 		for i, record := range batch {

@@ -48,6 +48,9 @@ func serveTopic(bug string) func(p *sim.Process) {
 				p.Send(from, done{})
 			case fetch:
 				batch := slices.Clone(values[min(int(m.After), len(values)):])
+				if bug == "delivers nothing" {
+					batch = nil
+				}
 				if bug == "reverses batches" {
 					slices.Reverse(batch)
 				}
@@ -110,6 +113,75 @@ func TestFeedChecksWhatItPromises(t *testing.T) {
 			t.Errorf("%q: the violation does not speak of a feed: %s", c.bug, found.Message)
 		case len(found.Counterexample.Operations) < 2:
 			t.Errorf("%q: the violation lacks its operations: %s", c.bug, found.Message)
+		}
+	}
+}
+
+func TestFeedThatDeliversNothingViolatesLiveness(t *testing.T) {
+	r, err := topic("delivers nothing", scenarios.Feed{}).Run(t.Context(), scenarios.Config{})
+	if err != nil || len(r.Violations) == 0 || r.Violations[0].Checker != "liveness" {
+		t.Errorf("got %v, %v: want a violation of liveness", r, err)
+	}
+}
+
+// A fanOut has a queue for each client, without positions.
+type fanOut struct {
+	world  *sim.World
+	queues [4][]string
+	lag    time.Duration // until which it holds back the first value
+}
+
+func (f *fanOut) scenario(feed scenarios.Feed, bound time.Duration) *scenarios.Scenario {
+	return scenarios.New("fan-out", func(w *sim.World) scenarios.Setup {
+		f.world, f.queues = w, [4][]string{}
+		feed.Publish, feed.Subscribe = f.publish, f.subscribe
+		setup := feed.Setup(w)
+		setup.Faults, setup.Bound = "calm", bound
+		return setup
+	})
+}
+
+// publish fails for the third value of each client, which then only the first one gets.
+func (f *fanOut) publish(_ *sim.Process, value string) error {
+	for client := range f.queues {
+		if client > 1 && strings.HasSuffix(value, "-3") {
+			return errors.New("a queue is full")
+		}
+		f.queues[client] = append(f.queues[client], value)
+	}
+	return nil
+}
+
+func (f *fanOut) subscribe(p *sim.Process, s *scenarios.Subscription) error {
+	queue := &f.queues[f.world.Client(p.ID())]
+	held := 0
+	if f.world.Now() < f.lag {
+		held = min(1, len(*queue))
+	}
+	for _, value := range (*queue)[held:] {
+		s.Receive(0, value)
+	}
+	*queue = (*queue)[:held]
+	return nil
+}
+
+func TestFeedHoldsWithinItsClaims(t *testing.T) {
+	for name, test := range map[string]struct {
+		broker fanOut
+		feed   scenarios.Feed
+		bound  time.Duration
+		want   checkers.Verdict
+	}{
+		"a failed publication reaches one client": {fanOut{}, scenarios.Feed{InOrder: true}, 0, checkers.Holds},
+		"a value is late":                         {fanOut{lag: 25 * time.Second}, scenarios.Feed{}, 0, checkers.Holds},
+		"beyond the bound":                        {fanOut{lag: 25 * time.Second}, scenarios.Feed{}, 7 * time.Second, checkers.Violated},
+		"within a long one":                       {fanOut{lag: 5 * time.Minute}, scenarios.Feed{}, 6 * time.Minute, checkers.Holds},
+	} {
+		for seed := range uint64(5) {
+			r, err := test.broker.scenario(test.feed, test.bound).Run(t.Context(), scenarios.Config{Seed: seed})
+			if err != nil || r.Verdict != test.want {
+				t.Fatalf("%s, seed %d: got %v, %v: want that the verdict is %s", name, seed, r.Violations, err, test.want)
+			}
 		}
 	}
 }

@@ -75,6 +75,9 @@ func (r *feedRun) asQueue(client int, s *subscriber) (operations []history.Opera
 			if op.Outcome == history.OK && !due[in.Value] { // the subscriber may have finished before it arrived
 				op.Outcome, op.Output = history.Unknown, nil
 			}
+			if r.refused[in.Value] { // see feedRun.publish
+				op.Outcome = history.Failed
+			}
 			operations = append(operations, op)
 		case in.F == history.Drain && op.Client == client && op.Outcome == history.OK:
 			operations = append(operations, op)
@@ -87,9 +90,10 @@ func (r *feedRun) asQueue(client int, s *subscriber) (operations []history.Opera
 func (r *feedRun) asLog() (operations []history.Operation) {
 	polls := make([][][]history.Record, len(r.subscribers))
 	positions := make(map[string]int64)
+	partial := r.partialValues()
 	for i, s := range r.subscribers {
 		if s != nil {
-			polls[i] = s.firstDeliveries()
+			polls[i] = s.firstDeliveries(partial)
 		}
 		for _, record := range slices.Concat(polls[i]...) {
 			positions[record.Value] = record.Offset
@@ -121,13 +125,27 @@ func (r *feedRun) asLog() (operations []history.Operation) {
 
 const logName = "feed"
 
-// firstDeliveries returns the batches without the values that came again. One without a position gets its rank.
-func (s *subscriber) firstDeliveries() (batches [][]history.Record) {
+// partialValues returns those whose publication has had an error, and that only some subscribers have got. The feed promises
+// nothing about them, so they have no place in the common order.
+func (r *feedRun) partialValues() map[string]bool {
+	partial := make(map[string]bool)
+	for _, op := range r.world.History().Operations() {
+		in, ok := op.Input.(history.Input)
+		if ok && in.F == history.Enqueue && op.Outcome != history.OK {
+			partial[in.Value] = slices.ContainsFunc(r.subscribers, func(s *subscriber) bool { return s != nil && !s.has(in.Value) })
+		}
+	}
+	return partial
+}
+
+// firstDeliveries returns the batches without the values that came again, and without the partial ones. A value without a
+// position gets its rank.
+func (s *subscriber) firstDeliveries(partial map[string]bool) (batches [][]history.Record) {
 	seen := make(map[string]bool)
 	for _, batch := range s.batches {
 		var first []history.Record
 		for _, record := range batch {
-			if seen[record.Value] {
+			if seen[record.Value] || partial[record.Value] {
 				continue
 			}
 			seen[record.Value] = true
