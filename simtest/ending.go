@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -32,6 +33,7 @@ type ending struct {
 
 	mutex   sync.Mutex
 	reports []string // that are only in the log
+	delayed []string // that will be made when the search has ended
 	state   string   // what is known beyond those, or ""
 }
 
@@ -112,7 +114,7 @@ func (e *ending) watch(signals <-chan os.Signal, deadline time.Time, cancel cont
 // exit prints what is known, and ends the process when all other tests have done so.
 func (e *ending) exit(why string, code int) {
 	e.mutex.Lock() // for ever, so that a second caller waits
-	all := append(e.reports, e.state, why)
+	all := slices.Concat(e.reports, e.delayed, []string{e.state, why})
 	for _, text := range all {
 		if text != "" {
 			e.say(text)
@@ -144,6 +146,13 @@ func (e *ending) know(state string) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
 	e.state = state
+}
+
+// delay says which reports the test is holding back.
+func (e *ending) delay(reports []string) {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	e.delayed = reports
 }
 
 // report fails the test with a report, which takes the place of what was known before.

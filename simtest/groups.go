@@ -54,7 +54,7 @@ func (p *property) failSeed(t *testing.T, found store.Failure, failure triage.Fa
 	t.Helper()
 	failure.AfterRuns = found.AfterRuns
 	command := p.commandFor(found.Seed, found.AfterRuns, hashSetting(found.Hash)...)
-	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, found.AfterRuns)
+	what := fmt.Sprintf("seed %d failed (run %d)", found.Seed, p.concessions.runs+found.AfterRuns)
 	if runs != "" {
 		what += ", and stands for " + runs
 	}

@@ -24,12 +24,42 @@ import (
 	"seedbed.example/internal/search/testverdict"
 )
 
-// hunt runs seeds until one fails, or all of them if the test keeps going.
+// hunt runs seeds until one has a failure that no weaker claim allows, or all of them if the test keeps going.
 func (p *property) hunt(t *testing.T, seeds Seeds) {
 	t.Helper()
-	h := p.newHunt()
-	h.Seeds = p.numberOfSeeds(t, seeds)
-	h.KeepGoing, h.Enough = p.settings.keepGoing, p.settings.length-p.timeOfFiles
+	c := &p.concessions
+	c.possible = p.canConcede()
+	defer p.reportConcessions(t)
+
+	wanted, enough, began := p.numberOfSeeds(t, seeds), p.settings.length-p.timeOfFiles, time.Now()
+	for {
+		h := p.newHunt()
+		h.KeepGoing, h.Enough = p.settings.keepGoing, enough
+		if wanted > 0 {
+			h.Seeds = wanted - c.runs
+		}
+		conceded := len(c.claims)
+		runs := p.search(t, h)
+		if len(c.claims) == conceded {
+			return
+		}
+
+		// The rest of the runs, or of the time, goes to a search under the weaker claim.
+		c.runs += runs
+		p.settings.from += runs
+		if p.settings.length > 0 {
+			enough = p.settings.length - p.timeOfFiles - time.Since(began)
+		}
+		if wanted > 0 && c.runs >= wanted || p.settings.length > 0 && enough <= 0 {
+			return
+		}
+		announce(t, "the search goes on as if the test had this line: "+c.claims[conceded].Line())
+	}
+}
+
+// search makes the runs of a hunt, and reports what it finds. It returns the number of runs.
+func (p *property) search(t *testing.T, h explore.Hunt) uint64 {
+	t.Helper()
 	log := &searchLog{t: t}
 	if testing.Verbose() {
 		h.Progress = logProgress(log, progress.LogInterval)
@@ -64,6 +94,15 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 	if p.ending.interrupted() && (report == nil || len(report.Failures) == 0) {
 		p.endInterrupted(t, report, done)
 	}
+	if err == nil && p.concedeUnknown(t, report) {
+		return report.Runs
+	}
+	isResumed := len(p.concessions.claims) > 0
+	if isResumed && err == nil && len(report.Failures)+len(report.Unknown) == 0 {
+		p.noteResumed(t, report)
+		return report.Runs
+	}
+
 	var mismatch *explore.Mismatch
 	if err == nil && len(report.Failures) == 0 { // a failure is repeated anyway
 		mismatch = h.Repeat(ctx, report)
@@ -90,18 +129,26 @@ func (p *property) hunt(t *testing.T, seeds Seeds) {
 		p.endWithError(t, err, p.commandAfter(err, done))
 	}
 
+	if len(p.concessions.claims) > 0 {
+		return report.Runs
+	}
 	h.Enough, h.Progress = 0, logged // a failure under sabotage is none to keep
 	if p.settings.length > 0 {
 		h.Seeds = report.Runs // for which there was time
 	}
 	p.sabotage(t, h)
+	return report.Runs
 }
 
 // endInterrupted says what a hunt without a failure has covered before a signal. After an error it has no report.
 func (p *property) endInterrupted(t *testing.T, r *explore.Report, done uint64) {
 	t.Helper()
 	sendVerdict(t, testverdict.Seeds, checkers.Unknown)
-	p.summary.Verdict = fmt.Sprintf("The search was interrupted after %s without a failure.", prose.Count(done, "run"))
+	failure := "a failure"
+	if len(p.concessions.claims) > 0 {
+		failure = "a further failure"
+	}
+	p.summary.Verdict = fmt.Sprintf("The search was interrupted after %s without %s.", prose.Count(done, "run"), failure)
 	if r != nil && r.Runs > 0 {
 		p.logShown(t, r.Facts())
 	}

@@ -43,7 +43,8 @@ type Options struct {
 	Depth int
 
 	// Parameters replace values of the Setup in each new run: "clients", "operations", "keys", "span", "bound", and
-	// "faults", which is a profile or a file with a plan. A saved run keeps the parameters with which it failed.
+	// "faults", which is a profile or a file with a plan. The parameters "core", "lifetime", "survives" and "without" can
+	// only weaken what the test claims. A saved run keeps the parameters with which it failed.
 	Parameters map[string]string
 }
 

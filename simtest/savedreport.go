@@ -83,7 +83,12 @@ func (p *property) reportSaved(t testing.TB, file, reported string, run recorded
 		files += "\nShrink:    seedbed shrink " + quote(userPath(file))
 	}
 	account := explained(run)
-	p.ending.report(t, report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files))
+	text := report(new(triage.Case), account, what, p.commandsFor(run.Result, reported, p.fileCommand), files)
+	claim, isAllowed := p.weakerClaim(run.Result)
+	if isAllowed && !strings.HasSuffix(file, triage.UnshrunkSuffix) {
+		text += allowance(claim)
+	}
+	p.ending.report(t, text)
 	p.noteFailure(account, "A saved failure that still fails", p.fileCommand)
 	p.debug(t, run.Result, reported)
 }

@@ -30,6 +30,7 @@ func TestMain(m *testing.M) {
 var toys = []testing.InternalTest{
 	{Name: "TestTwoBugs", F: func(t *testing.T) { Run(t, 60, twoBugsWorld) }},
 	{Name: "TestLateBug", F: func(t *testing.T) { Run(t, 1000, lateBugWorld) }},
+	{Name: "TestUnanimous", F: func(t *testing.T) { Run(t, 200, unanimousWorld) }},
 	{Name: "TestInterrupted", F: interruptedTest},
 	{Name: "TestTerminated", F: terminatedTest},
 	{Name: "TestEndlessReport", F: endlessReportTest},

@@ -17,6 +17,7 @@ import (
 	"seedbed.example/internal/search/shrinker"
 	"seedbed.example/internal/search/store"
 	"seedbed.example/internal/search/triage"
+	"seedbed.example/internal/search/weaker"
 )
 
 // fail has a failure shrunk and saved, and fails the test with its report. What begins the report, and command runs the
@@ -85,14 +86,27 @@ func (p *property) fail(t testing.TB, failure triage.Failure, what, command stri
 		return
 	}
 	run := recorded{Result: c.Result}
+	claim, isAllowed := weaker.Claim{}, false
 	if c.Shrunk != nil && (!c.Shrunk.Late || how.For > 0) { // otherwise the test has no time for more runs
 		run = p.withNeighbors(t, c.Result)
+		claim, isAllowed = p.weakerClaim(c.Result)
 	}
 	p.writeRequested(t, run)
 	files := p.page(t, run, name) + p.writeDisks(t, c.Result)
 	account = explained(run)
-	p.ending.report(t, report(c, account, what, p.commandsFor(c.Result, c.Path, command), files))
-	p.noteFailure(account+"\n"+size(c, account)+savedLine(c), what, command)
+	text := report(c, account, what, p.commandsFor(c.Result, c.Path, command), files)
+	summed := account + "\n" + size(c, account) + savedLine(c)
+	if isAllowed {
+		text, summed = text+allowance(claim), summed+allowance(claim)
+	}
+	p.noteFailure(summed, what, command)
+	if isAllowed && p.concessions.possible {
+		p.ending.report(t, what+". A weaker claim would allow that, so its report is further down."+savedLine(c))
+		p.concede(claim, text)
+	} else {
+		p.ending.report(t, text)
+		p.concessions.outcome = "That edit is not enough: " + what + " even so, and its report is the first one above."
+	}
 	p.debug(t, c.Result, c.Path)
 }
 

@@ -23,7 +23,8 @@ type Parameter struct {
 
 	Size bool `json:"-"` // a smaller value makes a smaller run
 
-	demand bool // see [Demand]
+	demand  bool // see [Demand]
+	several bool // see [SomeOf]
 }
 
 // Demand marks a parameter with which a user asks more of the system than it promises. A correct system may then fail, so
@@ -68,6 +69,11 @@ func (p Parameter) check(value string) error {
 		if err != nil || d < p.Duration.Min || d > p.Duration.Max {
 			return fmt.Errorf("%q: want a duration from %v to %v", value, p.Duration.Min, p.Duration.Max)
 		}
+	case p.several:
+		isUnknown := func(word string) bool { return !slices.Contains(p.OneOf, word) }
+		if slices.ContainsFunc(strings.Split(value, betweenWords), isUnknown) {
+			return fmt.Errorf("%q: want some of %s, with %s between them", value, strings.Join(p.OneOf, ", "), betweenWords)
+		}
 	default:
 		if !slices.Contains(p.OneOf, value) {
 			return fmt.Errorf("%q: want one of %s", value, strings.Join(p.OneOf, ", "))
@@ -97,6 +103,19 @@ func (v Values) Duration(name string) time.Duration {
 	return d
 }
 
+const betweenWords = "+"
+
+// Words returns the value of a parameter that [SomeOf] has made.
+func (v Values) Words(name string) []string {
+	if v[name] == "" {
+		return nil
+	}
+	return strings.Split(v[name], betweenWords)
+}
+
+// JoinWords is the inverse of [Values.Words].
+func JoinWords(words []string) string { return strings.Join(words, betweenWords) }
+
 // Int returns an integer parameter with this default and range.
 func Int(id, summary string, value, min, max int) Parameter {
 	return Parameter{ID: id, Summary: summary, Default: strconv.Itoa(value), Int: &Range[int]{min, max}}
@@ -118,6 +137,11 @@ func Duration(id, summary string, value, min, max time.Duration) Parameter {
 // OneOf returns a parameter that is one of these words. The first is the default.
 func OneOf(id, summary string, words ...string) Parameter {
 	return Parameter{ID: id, Summary: summary, Default: words[0], OneOf: words}
+}
+
+// SomeOf returns a parameter that has any of these words, and by default none.
+func SomeOf(id, summary string, words ...string) Parameter {
+	return Parameter{ID: id, Summary: summary, OneOf: words, several: true}
 }
 
 // Nodes returns the parameter for the number of servers.
