@@ -101,6 +101,9 @@ func (e election) fail(t *testing.T) *runner.Result {
 
 func list(t *testing.T, s *runner.Scenario, failed *runner.Result) *runner.Result {
 	t.Helper()
+	if failed.Verdict != checkers.Violated {
+		t.Fatalf("the plan %s. If it comes from a file, renew that as internal/search/explore/testdata/README.md says", failed.Verdict)
+	}
 	shrinker.Shrink{Scenario: s}.List(t.Context(), failed)
 	listed := failed.Listed()
 	if listed == failed {
