@@ -57,7 +57,7 @@ func TestWorkOutOfReachIsReported(t *testing.T) {
 		"fast":       {slowOutbox{schedule: onTicker(time.Second), change: span(4 * time.Second)}.scenario(), false},
 		"long span":  {slowOutbox{schedule: onTicker(30 * time.Second), change: span(2 * time.Minute)}.scenario(), false},
 		"short span": {slowOutbox{schedule: onTicker(30 * time.Second), change: span(4 * time.Second)}.scenario(), true},
-		"too late":   {sweptNotes(10 * time.Minute), true},
+		"too late":   {lasting(5*time.Minute, sweptNotes(10*time.Minute)), true},
 	} {
 		notTested := strings.Join(searchService(t, test.scenario, 60).Facts().NotTested(), "\n")
 		if strings.Contains(notTested, "Set Setup.Span to") != test.reported {
